@@ -10,7 +10,7 @@ let benchmarks: @Sendable () -> Void = {
     }
     for pendingCount in [100, 10_000, 1_000_000] { benchmarkQueue(pendingCount: pendingCount) }
     benchmarkHistogram()
-    for topology in [Topology.grid, .heap, .tree4] {
+    for topology in [ClusterTopology.grid, .heap, .tree4] {
         benchmarkTopology(topology, nodeCount: 100_000)
     }
     benchmarkTopology(.total, nodeCount: 1_000)
@@ -57,10 +57,10 @@ private func benchmarkHistogram() {
     }
 }
 
-private func benchmarkTopology(_ topology: Topology, nodeCount: Int) {
+private func benchmarkTopology(_ topology: ClusterTopology, nodeCount: Int) {
     benchmark("topology, \(topology) of \(nodeCount)", of: "nodes") { benchmark in
         measureRate(of: "nodes", in: benchmark) {
-            topology.neighbors(nodeCount: nodeCount).count
+            topology.neighbors(nodeCount: nodeCount, seed: 1).count
         }
     }
 }

@@ -11,11 +11,7 @@ let benchmarks: @Sendable () -> Void = {
     }
     benchmark("parse a broadcast", of: "lines") { benchmark in
         measureRate(of: "lines", in: benchmark) {
-            for line in broadcasts {
-                if let packet = try? Packet(parsing: line[...]) {
-                    blackHole(try? Request(body: packet.body))
-                }
-            }
+            for line in broadcasts { blackHole(RequestParsing.isRequest(line[...])) }
             return lineCount
         }
     }

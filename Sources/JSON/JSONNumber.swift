@@ -1,9 +1,9 @@
 /// A JSON number, stored as its text so that it is passed on unchanged.
 ///
 /// Equality compares the text, so 1, 1.0 and 1e0 are three different numbers.
-public struct JSONNumber: Hashable, Sendable {
+package struct JSONNumber: Hashable, Sendable {
     /// The number's JSON text.
-    public let text: String
+    package let text: String
 
     /// Creates a number from `text`, which must be a valid JSON number.
     package init(validated text: String) {
@@ -11,19 +11,19 @@ public struct JSONNumber: Hashable, Sendable {
     }
 
     /// Creates a whole number.
-    public init(_ integer: some BinaryInteger) {
+    package init(_ integer: some BinaryInteger) {
         text = String(integer)
     }
 
     /// Creates a number with the shortest text that reads back as `double`; nil if `double` is not
     /// finite.
-    public init?(_ double: Double) {
+    package init?(_ double: Double) {
         guard double.isFinite else { return nil }
         text = double.description
     }
 
     /// The number as an `Int`; nil if it has a fraction or an exponent, or does not fit.
-    public var integer: Int? {
+    package var integer: Int? {
         // The digits are converted by hand, because `Int(text)` takes several times as long.
         //
         // The loop skips the sign, and builds the negative of the digits: -1, -12, -123 for `123`.

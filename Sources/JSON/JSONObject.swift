@@ -2,23 +2,23 @@
 ///
 /// Equality ignores the order. Duplicate keys are preserved too; the subscript returns the value of
 /// the last one, as most parsers do.
-public struct JSONObject: Sendable {
+package struct JSONObject: Sendable {
     /// A key and its value.
-    public struct Member: Sendable {
+    package struct Member: Sendable {
         /// The key, with its escapes decoded.
-        public let key: String
+        package let key: String
         /// The value of the key.
-        public let value: JSONValue
+        package let value: JSONValue
     }
 
     /// The members in order.
-    public private(set) var members: [Member] = []
+    package private(set) var members: [Member] = []
 
     /// Creates an empty object.
-    public init() {}
+    package init() {}
 
     /// Creates an object with `members` in their order.
-    public init(_ members: some Sequence<(String, JSONValue)>) {
+    package init(_ members: some Sequence<(String, JSONValue)>) {
         self.members = members.map(Member.init)
     }
 
@@ -26,7 +26,7 @@ public struct JSONObject: Sendable {
     ///
     /// Setting a value replaces that of the last member with this key, or appends a new member.
     /// Setting nil removes all members with this key.
-    public subscript(key: String) -> JSONValue? {
+    package subscript(key: String) -> JSONValue? {
         // If `key` is not ASCII, `equalsASCII` also accepts another Unicode spelling of `key` with
         // the same number of bytes.
         get { members.last { $0.key.equalsASCII(key) }?.value }
@@ -43,7 +43,7 @@ public struct JSONObject: Sendable {
     }
 
     /// Adds a member at the end, even if its key already exists.
-    public mutating func append(_ key: String, _ value: JSONValue) {
+    package mutating func append(_ key: String, _ value: JSONValue) {
         members.append(Member(key: key, value: value))
     }
 
@@ -58,20 +58,20 @@ public struct JSONObject: Sendable {
 
 extension JSONObject: Hashable {
     /// Returns true if both objects have the same members in any order.
-    public static func == (left: JSONObject, right: JSONObject) -> Bool {
+    package static func == (left: JSONObject, right: JSONObject) -> Bool {
         // `JSONValue` compares the texts of the objects, written with `sortedMembers`.
         JSONValue.object(left) == .object(right)
     }
 
     /// Hashes the members in the order of their keys.
-    public func hash(into hasher: inout Hasher) {
+    package func hash(into hasher: inout Hasher) {
         hasher.combine(JSONValue.object(self))
     }
 }
 
 extension JSONObject: ExpressibleByDictionaryLiteral {
     /// Creates an object with its members in the order written.
-    public init(dictionaryLiteral members: (String, JSONValue)...) {
+    package init(dictionaryLiteral members: (String, JSONValue)...) {
         self.init(members)
     }
 }

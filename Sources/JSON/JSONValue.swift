@@ -9,7 +9,7 @@
 /// Equality ignores whitespace, the spelling of escapes and the order of members with different
 /// keys. Numbers are compared by their text, so 1 and 1.0 differ; strings by their Unicode scalars,
 /// so é as one scalar differs from an e with a combining accent.
-public enum JSONValue: Sendable {
+package enum JSONValue: Sendable {
     case null
     case bool(Bool)
     case number(JSONNumber)
@@ -18,12 +18,12 @@ public enum JSONValue: Sendable {
     case object(JSONObject)
 
     /// Creates a whole number.
-    public init(_ integer: some BinaryInteger) {
+    package init(_ integer: some BinaryInteger) {
         self = .number(JSONNumber(integer))
     }
 
     /// Creates a number, or null if `double` is not finite, since JSON has no such numbers.
-    public init(_ double: Double) {
+    package init(_ double: Double) {
         self = JSONNumber(double).map(JSONValue.number) ?? .null
     }
 
@@ -35,7 +35,7 @@ public enum JSONValue: Sendable {
     }
 
     /// The number of nested arrays and objects: 0 for a scalar, 1 for `[]`. O(size).
-    public var depth: Int {
+    package var depth: Int {
         guard isContainer else { return 0 }
 
         // Recursion could overflow a small stack, so go down level by level. `depth` counts the
@@ -69,7 +69,7 @@ public enum JSONValue: Sendable {
 extension JSONValue: Hashable {
     /// Returns true if both values have the same content. O(size), plus sorting the members of
     /// objects.
-    public static func == (left: JSONValue, right: JSONValue) -> Bool {
+    package static func == (left: JSONValue, right: JSONValue) -> Bool {
         switch (left, right) {
         case (.null, .null): true
         case (.bool(let left), .bool(let right)): left == right
@@ -105,7 +105,7 @@ extension JSONValue: Hashable {
     }
 
     /// Hashes the content that `==` compares.
-    public func hash(into hasher: inout Hasher) {
+    package func hash(into hasher: inout Hasher) {
         switch self {
         case .null: hasher.combine(0)
         case .bool(let bool): hasher.combine(bool)
@@ -118,32 +118,32 @@ extension JSONValue: Hashable {
 
 extension JSONValue: ExpressibleByNilLiteral {
     /// Creates a null.
-    public init(nilLiteral: ()) { self = .null }
+    package init(nilLiteral: ()) { self = .null }
 }
 
 extension JSONValue: ExpressibleByBooleanLiteral {
     /// Creates a Boolean.
-    public init(booleanLiteral value: Bool) { self = .bool(value) }
+    package init(booleanLiteral value: Bool) { self = .bool(value) }
 }
 
 extension JSONValue: ExpressibleByIntegerLiteral {
     /// Creates a whole number.
-    public init(integerLiteral value: Int) { self.init(value) }
+    package init(integerLiteral value: Int) { self.init(value) }
 }
 
 extension JSONValue: ExpressibleByStringInterpolation {
     /// Creates a string.
-    public init(stringLiteral value: String) { self = .string(value) }
+    package init(stringLiteral value: String) { self = .string(value) }
 }
 
 extension JSONValue: ExpressibleByArrayLiteral {
     /// Creates an array.
-    public init(arrayLiteral elements: JSONValue...) { self = .array(elements) }
+    package init(arrayLiteral elements: JSONValue...) { self = .array(elements) }
 }
 
 extension JSONValue: ExpressibleByDictionaryLiteral {
     /// Creates an object with its members in the order written.
-    public init(dictionaryLiteral members: (String, JSONValue)...) {
+    package init(dictionaryLiteral members: (String, JSONValue)...) {
         self = .object(JSONObject(members))
     }
 }
@@ -151,10 +151,10 @@ extension JSONValue: ExpressibleByDictionaryLiteral {
 extension JSONValue {
     /// Returns the value found by following `keys` through nested objects; nil if there is none.
     /// In `{"body":{"type":"read"}}`, the value at `"body", "type"` is `"read"`.
-    public func value(at keys: String...) -> JSONValue? { value(at: keys) }
+    package func value(at keys: String...) -> JSONValue? { value(at: keys) }
 
     /// Returns the value found by following `keys` through nested objects; nil if there is none.
-    public func value(at keys: [String]) -> JSONValue? {
+    package func value(at keys: [String]) -> JSONValue? {
         keys.reduce(self as JSONValue?) { value, key in
             guard case .object(let object) = value else { return nil }
             return object[key]
@@ -166,13 +166,13 @@ extension JSONValue {
 
 extension JSONValue {
     /// The maximum number of nested arrays and objects.
-    public static let depthLimit = 512
+    package static let depthLimit = 512
 
     /// Creates a value from its JSON text, which must follow RFC 8259 without extensions.
     ///
     /// Whitespace around the value is skipped. Nesting deeper than `depthLimit` is an error;
     /// duplicate keys are not.
-    public init(parsing bytes: ArraySlice<UInt8>) throws(JSONSyntaxError) {
+    package init(parsing bytes: ArraySlice<UInt8>) throws(JSONSyntaxError) {
         var reader = JSONReader(bytes)
         self = try reader.readDocument()
     }

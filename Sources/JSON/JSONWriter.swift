@@ -1,7 +1,7 @@
 extension JSONValue {
     /// Appends the value's text to `bytes`, on one line, without whitespace and with only the
     /// escapes that JSON requires: `{"type":"gossip","messages":[1,2]}`.
-    public func write(into bytes: inout [UInt8]) {
+    package func write(into bytes: inout [UInt8]) {
         // Lend the array to the writer. While `bytes` is empty, the writer has the only reference
         // to the array, so appending does not trigger a copy (copy-on-write).
         var writer = JSONWriter(bytes: bytes)
@@ -20,7 +20,7 @@ extension JSONValue {
 
     /// The value's text on several lines, indented by two spaces per level, without a final line
     /// break. An array or object that is nested more than 16 levels deep stays on one line.
-    public var prettyDescription: String {
+    package var prettyDescription: String {
         // Without the limit, the text of a deeply nested value would be mostly indentation.
         var writer = JSONWriter(bytes: [], indentedLevels: 16)
         writer.write(self)
@@ -30,7 +30,7 @@ extension JSONValue {
 
 extension JSONValue: CustomStringConvertible {
     /// The value's text on one line.
-    public var description: String {
+    package var description: String {
         var bytes: [UInt8] = []
         write(into: &bytes)
         return String(decoding: bytes, as: UTF8.self)

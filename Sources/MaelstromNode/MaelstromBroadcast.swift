@@ -77,8 +77,8 @@ struct MaelstromBroadcast: DocumentedCommand {
         guard BroadcastChallenge.named(word.lowercased()) != nil else { return }
 
         var message = "'\(word)' is a challenge, which Maelstrom's options select: leave it out."
-        if let overlay = Overlay.named(word) {
-            message += " For the topology, write '\(overlay.name)'."
+        if let topology = ClusterTopology.named(word) {
+            message += " For the topology, write '\(topology.name)'."
         }
         throw ValidationError(message)
     }

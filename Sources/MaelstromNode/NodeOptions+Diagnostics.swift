@@ -127,7 +127,7 @@ extension NodeOptions {
         var summary = "running \(scenario.protocolSummary)"
         let followsTopology = chosen.routing == .scenarioTopology
         if followsTopology {
-            summary += ", over \(settings.overlay?.title ?? "Maelstrom's topology")"
+            summary += ", over \(settings.clusterTopology?.title ?? "Maelstrom's topology")"
         }
 
         // `survivesPartitions` is nil if we cannot tell, and then there is no warning.

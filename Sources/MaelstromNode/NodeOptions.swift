@@ -71,7 +71,7 @@ struct NodeOptions {
             seed: given.contains("seed") ? scenario.seed : .random(in: .min ... .max))
         // A preset brings its own topology, and so does `--challenge`.
         if namesTopology || namesPreset || given.challenge != nil {
-            settings.overlay = scenario.overlay
+            settings.clusterTopology = scenario.topology
         }
         return settings
     }

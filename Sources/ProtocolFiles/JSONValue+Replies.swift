@@ -59,7 +59,6 @@ extension ProtocolFile.Declarations {
         summary = json.text(at: "summary")
         className = json.text(at: "class")
         pythonVersion = json.text(at: "python")
-        legacyHash = json.text(at: "legacy_hash")
 
         handlers = json.texts(at: "handlers")
         reliableVerbs = json.texts(at: "reliable_verbs")

@@ -6,17 +6,14 @@ import JSON
 extension NodeContext {
     /// Returns the request that creates the node in `slot`, as it was at its checkpoint.
     ///
-    ///     (RESTORE, slot, (id, node_count, is_legacy), '{"fanout":3}', checkpoint)
-    ///
-    /// `is_legacy` is `hasLegacyCopying`.
+    ///     (RESTORE, slot, (id, node_count), '{"fanout":3}', checkpoint)
     func restoreRequest(in slot: Int) -> [UInt8] {
         Frame.request(.restore, argumentCount: 4) { frame in
             frame.append(slot)
 
-            frame.begin(.tuple, count: 3)
+            frame.begin(.tuple, count: 2)
             frame.append(id.index)
             frame.append(nodeCount)
-            frame.append(hasLegacyCopying)
 
             frame.append(settingsAsJSON.utf8, as: .internedText)
             frame.append(state.checkpoint, as: .bytes)

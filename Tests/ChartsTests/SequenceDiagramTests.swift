@@ -14,7 +14,7 @@ struct SequenceDiagramTests {
                 number: 1, source: NodeID(0), destination: NodeID(2), content: content,
                 sentAt: .zero)
         )
-        let events: [RunEvent] = [
+        let events: [TraceEvent] = [
             .invoked(ClientOperation(number: 0, node: NodeID(0), action: .broadcast(ValueID(7)))),
             .sent(first), .sent(second), .delivered(first),
             .learned(NodeID(1), ValueID(7), from: NodeID(0)), .dropped(second, .cut),

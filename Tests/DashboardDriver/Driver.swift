@@ -132,7 +132,7 @@ struct Driver {
         auditComparison(with: replay)
         // A change, even at time 0, starts a period without the messages of earlier values.
         if !history.entries.contains(where: {
-            if case .change = $0.liveCommand { true } else { false }
+            if case .change = $0.command { true } else { false }
         }) {
             precondition(seen.statistics.traffic == report.traffic, "the messages differ")
         }

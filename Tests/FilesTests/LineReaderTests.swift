@@ -63,6 +63,18 @@ import Testing
         #expect(read.count > 2 && read.flatMap(\.bytes) == Array(text.utf8))
     }
 
+    @Test func aLineThatWasCutWithinACharacterMayBeFollowedByAnother() {
+        let torn = Array(#"{"a":"Łó"#.utf8.dropLast())
+        let joined = LineReader.Line(bytes: torn + #"{"a":1}"#.utf8, end: .lineBreak)
+        #expect(joined.isUTF8(continuingLine: false))
+
+        let damaged = LineReader.Line(bytes: torn + #""}"#.utf8, end: .lineBreak)
+        #expect(!damaged.isUTF8(continuingLine: false))
+
+        let utf16 = LineReader.Line(bytes: [0xFF, 0xFE, 0x7B, 0, 0x7D, 0], end: .lineBreak)
+        #expect(!utf16.isUTF8(continuingLine: false))
+    }
+
     @Test func whatCannotBeReadSaysWhy() throws {
         for (path, reason) in [("/no/such/file", "No such file"), ("/tmp", "it is a directory")] {
             let failure = try #require(throws: SystemFailure.self) {

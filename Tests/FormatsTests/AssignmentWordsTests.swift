@@ -63,7 +63,7 @@ import Testing
 
     @Test func `a large complete graph takes linear memory, and is not flooded`() throws {
         let large = try scenario("--topology full --node-count 10000")
-        let links = AdjacencyList(large.overlay, nodeCount: large.nodeCount)
+        let links = AdjacencyList(large.topology, nodeCount: large.nodeCount)
         let neighbors = links.neighbors(of: NodeID(17))
         #expect(links.storedCount == 20_000 && Set(neighbors).count == 9_999)
         #expect(!neighbors.contains(NodeID(17)))

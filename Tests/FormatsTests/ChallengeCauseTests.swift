@@ -5,7 +5,7 @@ import Testing
 /// The reasons why a run exceeds a limit of the challenges.
 struct ChallengeCauseTests {
     private func cause(
-        _ metric: RunFigure, _ topology: Topology = .grid,
+        _ metric: Metric, _ topology: ClusterTopology = .grid,
         _ edit: (inout BroadcastProtocol) -> Void = { _ in }
     ) -> String {
         var scenario = Scenario()
@@ -35,20 +35,20 @@ struct ChallengeCauseTests {
 
     @Test func slowValuesHaveFarToGo() {
         #expect(
-            cause(.stable(share: 1), .ring) == "The farthest nodes are 12 hops of 100 ms apart.")
+            cause(.stableLatency(1), .ring) == "The farthest nodes are 12 hops of 100 ms apart.")
         #expect(
-            cause(.stable(share: 0.5)) {
+            cause(.stableLatency(0.5)) {
                 $0.batching = .every(.milliseconds(50), sendsEmpty: false)
             }
                 == "The farthest nodes are 8 hops of 100 ms apart, "
                 + "and a value waits up to 50 ms at each.")
         #expect(
-            cause(.stable(share: 0.5)) {
+            cause(.stableLatency(0.5)) {
                 $0.batching = .every(.milliseconds(50), sendsEmpty: false)
                 $0.batchClock = .poisson
             }.hasSuffix("a value waits 50 ms on average at each."))
         #expect(
-            cause(.stable(share: 1)) { $0.dissemination = .none }
+            cause(.stableLatency(1)) { $0.rule = .antiEntropyOnly }
                 == "Values take too many hops, or wait too long at each.")
     }
 }

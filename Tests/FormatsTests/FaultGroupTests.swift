@@ -88,12 +88,12 @@ import Testing
     @Test func aGroupMayBeNamedWhileTheClusterRuns() throws {
         let scenario = try Self.scenario([])
         for line in ["cut eu us", "cut eu|us"] {
-            let command = try LiveCommand(line: line, over: scenario)
+            let command = try ClusterCommand(line: line, over: scenario)
             #expect(command.line(over: scenario) == "cut n0-n3|n4-n6,n8")
         }
-        #expect(try LiveCommand.commands(in: "resume us", over: scenario).count == 4)
+        #expect(try ClusterCommand.commands(in: "resume us", over: scenario).count == 4)
         #expect {
-            try LiveCommand.commands(in: "kill africa", over: scenario)
+            try ClusterCommand.commands(in: "kill africa", over: scenario)
         } throws: {
             "\($0)".contains("no node 'africa': nodes are n0 to n9; groups are eu, us, asia, one")
         }

@@ -31,9 +31,9 @@ struct GossipSubOptionsTests {
         let scenario = try scenario(line)
         #expect(try ScenarioOptions.parse(reading: scenario.arguments).scenario() == scenario)
         #expect(try Scenario(scenario.json) == scenario)
-        let command = LiveCommand.change(.broadcastProtocol(scenario.broadcastProtocol))
+        let command = ClusterCommand.change(.broadcastProtocol(scenario.broadcastProtocol))
         for base in [Scenario.dashboardBase, try self.scenario("--dissemination gossipsub --d 3")] {
-            #expect(try LiveCommand(line: command.line(over: base), over: base) == command)
+            #expect(try ClusterCommand(line: command.line(over: base), over: base) == command)
         }
     }
 }

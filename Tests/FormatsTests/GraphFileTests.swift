@@ -23,7 +23,7 @@ import Testing
     }
 
     static let paths = [
-        "a b\nb c", "from,to,n\na,b,1\nb,c,1\n,,note\nTotal,,2",
+        "a b\nb c", "```text\na b\nb c\n```\n", "from,to,n\na,b,1\nb,c,1\n,,note\nTotal,,2",
         "\u{FEFF}a b\r\n\r\nb c\r\n", "a b\rb c\r",
         "# c\n% c\n// c\na  b # one\nb\tc\nc b",
         "a b {}\nb c {'weight': 1.5, 'kind': 'x y'}", "a b 1.5\nb c", "a,b\nb,c",
@@ -152,7 +152,8 @@ import Testing
         ]
         for seed: UInt64 in 0..<60 {
             var random = RandomStream(seed: seed, purpose: .node)
-            var graph = (seed % 2 == 0 ? Overlay.heap : .chords).graph(nodeCount: 3 + Int(seed % 5))
+            var graph = (seed % 2 == 0 ? ClusterTopology.heap : .chords).graph(
+                nodeCount: 3 + Int(seed % 5))
             func word() -> String {
                 (0..<3).compactMap { _ in pieces.randomElement(using: &random) }.joined()
             }
@@ -174,7 +175,7 @@ import Testing
 
     @Test(arguments: [0.001, 1, 1e6])
     func positionsAreWrittenInPoints(unit: Double) throws {
-        var graph = Overlay.ring.graph(nodeCount: 4)
+        var graph = ClusterTopology.ring.graph(nodeCount: 4)
         let corners: [(x: Double, y: Double)] = [(1, 1), (3, 1), (3, 2), (1, 2)]
         graph.positions = corners.map { TopologyGraph.Position(x: $0.x * unit, y: $0.y * unit) }
         let read = try TopologyGraph(parsing: graph.dotText).positions
@@ -182,7 +183,7 @@ import Testing
     }
 
     @Test func writtenJSONHasTheLinksUnderBothNamesOfNetworkx() {
-        let text = Overlay.ring.graph(nodeCount: 3).jsonText.filter { !$0.isWhitespace }
+        let text = ClusterTopology.ring.graph(nodeCount: 3).jsonText.filter { !$0.isWhitespace }
         for key in ["links", "edges"] {
             #expect(text.contains(#""\#(key)":[{"source":"n0","target":"n1"},"#))
         }

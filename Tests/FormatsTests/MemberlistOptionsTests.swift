@@ -15,7 +15,7 @@ struct MemberlistOptionsTests {
         "--preset memberlist-lan --node-count 500 --retransmit-mult 2 --dissemination-fanout 5",
         "--preset memberlist-lan --recovery 1s --value-size 300",
         "--bandwidth 10Mbit --link-bandwidth 1500kbit --value-size 20",
-        "--preset memberlist-lan --tcp", "--preset memberlist-wan --legacy-memberlist",
+        "--preset memberlist-lan --tcp", "--preset memberlist-wan",
         "--preset memberlist-local --rejoin-interval 1m --dead-gossip-time 0",
     ])
     func `the arguments of a scenario give the same again`(line: String) throws {
@@ -50,10 +50,6 @@ struct MemberlistOptionsTests {
     @Test(arguments: [
         ("--rejoin-interval 30s", "choose '--protocol memberlist'"),
         ("--dissemination memberlist --rejoin-interval 1us", "1ms"),
-        (
-            "--dissemination memberlist --legacy-memberlist --rejoin-interval 30s",
-            "add '--no-legacy-memberlist'"
-        ),
     ])
     func `a rejoin that cannot be says what would be right`(line: String, words: String) {
         let error = #expect(throws: (any Error).self) {

@@ -71,7 +71,7 @@ import Testing
         let digests = try [rewound, RunHistory(scenario(seed: 1))].map { history in
             var history = history
             history.advance(to: fork)
-            history.apply(LiveCommand.broadcast(at: NodeID(0)))
+            history.apply(ClusterCommand.broadcast(at: NodeID(0)))
             history.advance(to: end)
             try #require(history.run.protocolFailure == nil)
             return history.run.digest
@@ -94,7 +94,7 @@ import Testing
             let start = Int.random(in: 0..<30, using: &random)
             let end = min(30, start + .random(in: 1...12, using: &random))
             var (rewound, branch) = (copies[start], copies[start])
-            branch.apply(LiveCommand.broadcast(at: NodeID(0)))
+            branch.apply(ClusterCommand.broadcast(at: NodeID(0)))
             branch.run(until: instant(start + 1))
             #expect(branch.digest != copies[start + 1].digest)
             rewound.run(until: instant(end))

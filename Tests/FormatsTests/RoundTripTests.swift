@@ -104,7 +104,8 @@ import Testing
 
     @Test func `A command leaves out the defaults of its protocol`() throws {
         let arguments = [
-            "--protocol", "gossipsub", "--d", "4", "--do", "broadcast n0@1 end@2",
+            "--rate", "2", "--protocol", "gossipsub", "--d", "4", "--do",
+            "broadcast n0@1 end@2",
         ]
         #expect(try Self.session(arguments).arguments == arguments)
     }

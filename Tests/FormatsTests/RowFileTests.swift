@@ -146,7 +146,6 @@ import Testing
         ("0-1, 1-2, 2-3", "several links"), ("a-b\nb-c", "a link needs two nodes"),
         ("0 1\n1 2\n2 0\nEND", "f:4: expected only the graph"),
         ("3\n0 1 0\n1 0 1\n0 1 0\n0 2", "f:5: expected nothing below the matrix"),
-        ("```text\na b\nb c\n```\n", "f:1: it is a block of Markdown"),
         ("0 1 7 2 9\n1 0 7 2 8\n2 0 9 1 8", "as in 'a b:3 c:5'"),
         ("(0, 1)\t1.0\n(1, 2)\t1.0", "the nodes are in parentheses"),
         ("edge 0 1\nedge 1 2", "the links begin with a keyword"),

@@ -48,7 +48,7 @@ import Testing
     private static func scenario(from random: inout RandomStream) -> Scenario {
         var scenario = Scenario()
         scenario.nodeCount = 2 + random.integer(below: 100)
-        scenario.topology = Topology.allCases[random.integer(below: Topology.allCases.count)]
+        scenario.topology = ClusterTopology.all[random.integer(below: ClusterTopology.all.count)]
         scenario.workload.rate = Double(random.integer(below: 100_000)) / 64
         if scenario.workload.rate < 0.001 { scenario.workload.rate = 0 }
         if random.coin() { scenario.workload.pauseAfterSpread = span(upTo: 1_000_000_000, &random) }
@@ -72,12 +72,13 @@ import Testing
     private static func broadcastProtocol(
         nodeCount: Int, _ random: inout RandomStream
     ) -> BroadcastProtocol {
-        let disseminations: [Dissemination] = [
-            .none, .flood, .infectAndDie(fanout: 1 + random.integer(below: nodeCount - 1)),
+        let disseminations: [DisseminationRule] = [
+            .antiEntropyOnly, .flood,
+            .infectAndDie(fanout: 1 + random.integer(below: nodeCount - 1)),
         ]
         var result = BroadcastProtocol(
-            dissemination: disseminations[random.integer(below: disseminations.count)])
-        if result.dissemination != .none && random.coin() {
+            disseminations[random.integer(below: disseminations.count)])
+        if result.rule != .antiEntropyOnly && random.coin() {
             result.batching = .every(
                 span(upTo: 1_000_000, &random) + .microseconds(1), sendsEmpty: random.coin())
         }

@@ -44,11 +44,11 @@ import Testing
         #expect(options.given.contains("topology") && options.seedWasGiven)
     }
 
-    @Test(arguments: Preset.allCases)
-    func aPresetReplacesTheBase(preset: Preset) throws {
+    @Test(arguments: NamedScenario.all)
+    func aPresetReplacesTheBase(preset: NamedScenario) throws {
         var base = Scenario()
         base.nodeCount = 3
-        let options = try ScenarioOptions.parse(["--preset", preset.rawValue])
+        let options = try ScenarioOptions.parse(["--preset", preset.name])
         #expect(try options.scenario(base: base) == preset.scenario)
         #expect(options.presetWasGiven)
     }
@@ -56,7 +56,7 @@ import Testing
     @Test func optionsOverrideOnlyTheirPartOfAPreset() throws {
         let options = try ScenarioOptions.parse(
             ["--preset", "blog-heap-batched", "--no-send-empty-batches", "--gossip-interval", "1s"])
-        var expected = Preset.blogHeapBatched.scenario
+        var expected = NamedScenario.blogHeapBatched.scenario
         expected.broadcastProtocol.batching = .every(.milliseconds(50), sendsEmpty: false)
         expected.broadcastProtocol.antiEntropy = .push(every: .seconds(1), fanout: 5, relays: true)
         #expect(try options.scenario() == expected)
@@ -88,12 +88,12 @@ import Testing
             try ScenarioOptions.parse(line.split(separator: " ").map(String.init)).scenario()
                 .broadcastProtocol
         }
-        #expect(try spreading("--dissemination none").dissemination == .none)
+        #expect(try spreading("--dissemination none").rule == .antiEntropyOnly)
         #expect(
-            try spreading("--dissemination infect-and-die --dissemination-fanout 24").dissemination
+            try spreading("--dissemination infect-and-die --dissemination-fanout 24").rule
                 == .infectAndDie(fanout: 24))
         #expect(
-            try spreading("--dissemination infect-and-die --node-count 4").dissemination
+            try spreading("--dissemination infect-and-die --node-count 4").rule
                 == .infectAndDie(fanout: 3))
         for mode in AntiEntropy.Mode.allCases {
             for clock in AntiEntropy.Clock.allCases {
@@ -118,7 +118,7 @@ import Testing
         #expect(
             try silent.scenario().broadcastProtocol
                 == BroadcastProtocol(
-                    dissemination: .none,
+                    .antiEntropyOnly,
                     antiEntropy: .push(every: .seconds(5), fanout: 5, relays: true)))
     }
 
@@ -140,8 +140,8 @@ import Testing
             #expect(
                 Self.default(of: Setting.usualName(of: name), in: help) == standard, "of --\(name)")
         }
-        for preset in Preset.allCases { #expect(help.contains("\(preset.rawValue): ")) }
-        for topology in Topology.allCases { #expect(help.contains(topology.rawValue)) }
+        for preset in NamedScenario.all { #expect(help.contains("\(preset.name): ")) }
+        for topology in ClusterTopology.all { #expect(help.contains(topology.name)) }
     }
 
     @Test func theHelpFitsAScreenOf80Columns() {

@@ -24,12 +24,12 @@ import Testing
         let first = try session(line, options).scenarioWithCommandsAsScript()
         #expect(first.script?.lines.joined(separator: " ") == line)
 
-        var variants: Set<[LiveCommand]> = []
+        var variants: Set<[ClusterCommand]> = []
         for seed in UInt64(1)...8 {
             let single = try session(line, options + ["--seed", "\(seed)"])
             let commands = first.seeded(seed).scriptedCommands.map(\.command)
             #expect(try single.scenarioWithCommandsAsScript() == first.seeded(seed))
-            #expect(commands == single.entries.map(\.liveCommand))
+            #expect(commands == single.entries.map(\.command))
             variants.insert(commands)
         }
         #expect(variants.count > 1)

@@ -32,9 +32,9 @@ struct TopologyOptionTests {
     ])
     func aTopologyIsReadAndWritten(text: String, title: String, nodeCount: Int) throws {
         let scenario = try scenario(text, "--time-limit", "1")
-        #expect(scenario.overlay.title == title && scenario.nodeCount == nodeCount)
-        #expect(scenario.overlay.neighbors(nodeCount: nodeCount).count == nodeCount)
-        #expect(try Overlay.parse(scenario.overlay.text) == scenario.overlay)
+        #expect(scenario.topology.title == title && scenario.nodeCount == nodeCount)
+        #expect(scenario.topology.neighbors(nodeCount: nodeCount).count == nodeCount)
+        #expect(try ClusterTopology.parse(scenario.topology.text) == scenario.topology)
         #expect(try Scenario(scenario.json) == scenario)
     }
 
@@ -101,15 +101,15 @@ struct TopologyOptionTests {
     @Test func anEditThatUndoesAnotherCancelsIt() throws {
         let ends = (NodeID(24), NodeID(0))
         let linked = try Scenario().editing(link: ends, isPresent: true)
-        #expect(linked.overlay.name == "grid+n0-n24" && linked.overlay.outline == .square)
+        #expect(linked.topology.name == "grid+n0-n24" && linked.topology.outline == .square)
         #expect(try CommandEffect(line: "unlink n0|n24", in: linked) == .edit(Scenario()))
         #expect(refusal { try CommandEffect(line: "link n0 n24", in: linked) }.contains("already"))
     }
 
     @Test func nodesChangeOnlyAtTheStart() throws {
         let session = try Session(commandText: "remove-node n7@0 add-node n8@0", in: .dashboardBase)
-        #expect(session.scenario.overlay.name == "grid=25~n7+node+n8-n25")
-        #expect(session.scenario.overlay.neighbors(nodeCount: 25)[24] == [NodeID(7)])
+        #expect(session.scenario.topology.name == "grid=25~n7+node+n8-n25")
+        #expect(session.scenario.topology.neighbors(nodeCount: 25)[24] == [NodeID(7)])
         let message = refusal { try Session(commandText: "add-node n8@1", in: .dashboardBase) }
         #expect(message.contains("--topology grid=25+node+n8-n25"))
     }
@@ -154,10 +154,10 @@ struct TopologyOptionTests {
                 random.shuffle(&list)
                 graph.neighbors.append(list)
             }
-            let overlay = Overlay(graph, name: name)
-            #expect(try Overlay.parse(overlay.text) == overlay)
-            #expect(!overlay.text.contains { " @,".contains($0) })
-            #expect(!overlay.nodeNames.list.joined().unicodeScalars.contains("\u{1B}"))
+            let topology = ClusterTopology(graph, name: name)
+            #expect(try ClusterTopology.parse(topology.text) == topology)
+            #expect(!topology.text.contains { " @,".contains($0) })
+            #expect(!topology.nodeNames.list.joined().unicodeScalars.contains("\u{1B}"))
         }
     }
 
@@ -175,10 +175,10 @@ struct TopologyOptionTests {
             }
             let text =
                 starts[random.integer(below: starts.count)] + rest.map { pieces[$0] }.joined()
-            guard let overlay = try? Overlay.parse(text) else { continue }
+            guard let topology = try? ClusterTopology.parse(text) else { continue }
             readCount += 1
-            let count = overlay.nodeCounts.lowerBound
-            #expect(overlay.neighbors(nodeCount: count).count == count, "\(text)")
+            let count = topology.nodeCounts.lowerBound
+            #expect(topology.neighbors(nodeCount: count).count == count, "\(text)")
         }
         #expect(readCount > 50)
     }

@@ -27,7 +27,9 @@ import Testing
         throws -> WatchedRun
     {
         var run = WatchedRun(try scenario("--rate 0 --time-limit 60 \(options)"))
-        for line in commands { run.apply(try LiveCommand(line: line, over: run.currentScenario)) }
+        for line in commands {
+            run.apply(try ClusterCommand(line: line, over: run.currentScenario))
+        }
         run.run(until: .zero + .milliseconds(milliseconds))
         return run
     }
@@ -64,11 +66,11 @@ import Testing
                     "heal", "heal", "cut n0-n3|n4-n8", "cut \(nodes[0])|*", "kill \(nodes[0])",
                     "pause \(nodes[0])",
                 ]
-                run.apply(try LiveCommand(line: "broadcast \(nodes[1])", over: scenario))
+                run.apply(try ClusterCommand(line: "broadcast \(nodes[1])", over: scenario))
                 run.run(until: run.now + .milliseconds(Int64(random.integer(below: 250))))
                 let fault = faults[random.integer(below: faults.count)]
                 hasCrashed = hasCrashed || fault.hasPrefix("kill")
-                run.apply(try LiveCommand(line: fault, over: scenario))
+                run.apply(try ClusterCommand(line: fault, over: scenario))
                 for state in check(&run, hasCrashed: hasCrashed, "\(base), after \(fault)") {
                     counts[state, default: 0] += 1
                 }
@@ -153,7 +155,7 @@ import Testing
         var run = try Self.run(
             "--protocol swim --node-count 5 --time-limit 600 --rejoin-interval \(rejoins ? 30 : 0)",
             "cut n4|*", "broadcast n0", for: 120_000)
-        run.apply(LiveCommand.heal)
+        run.apply(ClusterCommand.heal)
         #expect(Self.state(in: run) == (rejoins ? .waiting(for: .rejoin) : .splitBrain))
         run.run(until: .zero + .seconds(500))
         #expect(Self.state(in: run) == (rejoins ? .complete : .splitBrain))
@@ -167,7 +169,7 @@ import Testing
 
     @Test func `No round is promised by a node whose weight has drained`() throws {
         var run = try Self.run("--protocol push-sum --node-count 3", "kill n0", for: 40_000)
-        run.apply(LiveCommand.broadcast(at: NodeID(1)))
+        run.apply(ClusterCommand.broadcast(at: NodeID(1)))
         run.run(until: run.now + .seconds(5))
         #expect(Self.state(in: run) == .unknown)
     }
@@ -175,7 +177,7 @@ import Testing
     @Test func `No heartbeat is promised to a peer in the mesh`() throws {
         var run = try Self.run("--protocol gossipsub --node-count 2", for: 3_000)
         for line in ["loss 0.999 *|*", "broadcast n0"] {
-            run.apply(try LiveCommand(line: line, over: run.currentScenario))
+            run.apply(try ClusterCommand(line: line, over: run.currentScenario))
         }
         run.run(until: run.now + .milliseconds(500))
         #expect(!Self.state(in: run).isUnderWay)
@@ -195,7 +197,7 @@ import Testing
         var run = try Self.run(
             "--dissemination acked-flood", "cut n0-n9|*", "broadcast n0", for: 2_900)
         #expect(Self.state(in: run) == .blocked(by: .cut))
-        run.apply(LiveCommand.heal)
+        run.apply(ClusterCommand.heal)
         #expect(Self.state(in: run).verbPhrase() == "waits for a retry")
         run.run(until: .zero + .seconds(5))
         #expect(Self.state(in: run) == .complete)

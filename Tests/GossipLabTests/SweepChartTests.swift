@@ -96,7 +96,7 @@ import Testing
                 outcome: RunOutcome(seed: 42, digest: 0, isValid: true) { metric in
                     switch metric {
                     case .messagesPerOperation: 20
-                    case .stable(share: 1): 500
+                    case .stableLatency(1): 500
                     default: nil
                     }
                 }
@@ -150,7 +150,8 @@ func exampleRuns() throws -> [(scenario: Scenario, outcome: RunOutcome)] {
             let index = Double(index % plan.combinations.count)
             return switch metric {
             case .messagesPerOperation: 25 - 2 * index
-            case .stable: 300 + 100 * index + Double(scenario.seed % 3)
+            case _ where Quantiles<Int>.shares.map(Metric.stableLatency).contains(metric):
+                300 + 100 * index + Double(scenario.seed % 3)
             default: 1
             }
         }

@@ -47,7 +47,7 @@ struct ForecastTests {
 
     @Test func emptyBatchesAreAsForetold() throws {
         try checkForecast(nodeCount: 16, seconds: 3) { scenario in
-            let preset = Preset.blogHeapBatched.scenario
+            let preset = NamedScenario.blogHeapBatched.scenario
             scenario.topology = preset.topology
             scenario.broadcastProtocol = preset.broadcastProtocol
             scenario.network.latency.meanMilliseconds = 80

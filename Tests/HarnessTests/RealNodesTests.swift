@@ -104,7 +104,7 @@ struct RealNodesTests {
             number: 7, source: NodeID(0), destination: NodeID(1),
             content: Message.Content(kind: .dissemination, payload: .one(ValueID(3))), sentAt: .zero
         )
-        let news = RunEvent.learned(NodeID(1), ValueID(3), from: NodeID(0))
+        let news = TraceEvent.learned(NodeID(1), ValueID(3), from: NodeID(0))
         #expect(StepUnit.wave.isReached(by: news, hasValues: true))
         #expect(!StepUnit.wave.isReached(by: .delivered(message), hasValues: true))
         #expect(StepUnit.wave.isReached(by: .delivered(message), hasValues: false))

@@ -10,7 +10,7 @@ import Workloads
 @Suite struct TestOptionsTests {
     @Test func `the help names every topology`() {
         let words = TestOptions.helpMessage().split { !$0.isLetter && !$0.isNumber }
-        for overlay in Overlay.all { #expect(words.contains(overlay.name[...])) }
+        for topology in ClusterTopology.all { #expect(words.contains(topology.name[...])) }
     }
 
     @Test(

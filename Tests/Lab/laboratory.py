@@ -9,7 +9,7 @@ from programs import LABORATORY, PATIENCE
 
 # A run near the limit on memory, and too many runs to wait for.
 LONG_RUN = ["--time-limit", "80000"]
-MANY_RUNS = ["--topology", "grid,heap", "--seeds", "100000"]
+MANY_RUNS = ["--topology", "grid,heap", "--runs", "100000"]
 
 
 def run(*words, **settings):

@@ -3,7 +3,7 @@
 from laboratory import output
 
 CLUSTER = (
-    "--node-count 20 --latency 1 --rate 2 --time-limit 20 --seeds 10 --batch-interval 200ms "
+    "--node-count 20 --latency 1 --rate 2 --time-limit 20 --runs 10 --batch-interval 200ms "
     "--dissemination infect-and-die --dissemination-fanout 5 --gossip-mode push-pull "
     "--gossip-interval 2s").split()
 
@@ -15,7 +15,7 @@ def test_an_answer_counts_the_runs_that_meet_the_goal_unless_all_do():
 
 def test_a_tie_goes_to_the_default():
     text = output(
-        "advise", "--node-count", "12", "--latency", "1", "--goal", "detect <= 5s", "--seeds", "6",
+        "advise", "--node-count", "12", "--latency", "1", "--goal", "detect <= 5s", "--runs", "6",
         "--probe-interval", "200ms,500ms")
     assert "probe_interval 500ms, suspicion_mult 4" in text
 

@@ -179,7 +179,7 @@ def test_advise_takes_a_name():
     ("run swim --probe-interval 5 --node-count 3", "means 5 ms, where 1 s is usual"),
     ("run acked-flood --retry-interval 1 --rate 1", "means 1 ms, where 1 s is usual"),
     ("run --recovery 5000", "means 5000 seconds, where 10 s is usual"),
-    ("run --gossip-interval 5 --do end@0.1", "means 5 ms"),
+    ("run --gossip-mode push --gossip-interval 5 --do end@0.1", "means 5 ms"),
     ("sweep --batch-interval 1,100 --runs 1", "'--batch-interval 1' means 1 ms"),
     ("race grid 'heap --batch-interval 1' --runs 1", "means 1 ms"),
     (f"{ADVISE} --push-pull-interval 30", "'--push-pull-interval 30' means 30 ms"),

@@ -15,7 +15,7 @@ MAP = ROOT / "docs/examples/three-data-centres.map"
 DESIGNS = [
     "--protocol flood", "--protocol flood --gossip-mode none", "--protocol acked-flood",
     "--protocol hub --batch-interval 50ms", "--protocol plumtree", "--protocol swim",
-    "--protocol rumor", "--protocol hub --legacy-restarts", "--protocol swim --legacy-memberlist"]
+    "--protocol rumor", "--protocol hub", "--protocol swim --no-probes"]
 LOADS = [
     "", "--rate 0", "--rate 10 --time-limit 2 --recovery 2", "--time-limit 3 --until-converged"]
 COMMANDS = [
@@ -28,8 +28,8 @@ RANDOM_COMMANDS = [
     "loss 0.5 *>50%", "clog 300ms 40%|*", "duplicate 0.5 15%|n3", "kill minority"]
 # The name of each notice, and words that only it has.
 NOTICES = {
-    "early end": r"before (the final reads|convergence)", "old model": r"as in 0\.\d+\.0",
-    "today's": "for today's", "isolation": "'\\*' includes the list", "unused": "had no effect"}
+    "early end": r"before (the final reads|convergence)",
+    "isolation": "'\\*' includes the list", "unused": "had no effect"}
 
 
 def lab(line):

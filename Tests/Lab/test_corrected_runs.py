@@ -145,14 +145,13 @@ def test_a_race_says_that_a_stored_contender_differs(program, options):
     assert "'stored': the simulation was corrected after version 0.14.0" in notice
 
 
-def test_a_printed_line_opens_although_its_message_is_no_longer_sent():
+def test_a_message_that_is_not_sent_is_an_error_however_its_time_is_spelled():
     # Version 0.14.0 sent 719 messages in this run.
     line = (
         "run --preset default-node --no-hand-off --node-count 5 --rate 50 --time-limit 8 --seed 42 "
         "--do 'loss 0.3 n0|*@1 heal@5 drop message 718@6'")
-    (notice,) = notices([LABORATORY, *shlex.split(line)])
-    assert "there is no message 718" in notice
-    refusal(*shlex.split(line.replace("@6", "@6s")), says=["there is no message 718"])
+    for typed in (line, line.replace("@6", "@6s")):
+        refusal(*shlex.split(typed), says=["there is no message 718"])
 
 
 def test_a_line_of_an_earlier_version_may_name_a_message_that_has_changed():

@@ -127,7 +127,7 @@ def test_a_goal_is_not_met_by_never(goal):
 
 
 def test_a_stored_run_without_the_metrics_replays():
-    stored = report(*EPIDEMIC)
+    stored = report(*EPIDEMIC) | {"version": "0.10.0"}
     for percent in 90, 95:
         del stored["propagation"][f"until-{percent}-percent-of-nodes"]
     pathlib.Path("runs.ndjson").write_text(json.dumps(stored, separators=(",", ":")) + "\n")

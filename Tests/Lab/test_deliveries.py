@@ -10,7 +10,7 @@ from laboratory import output, refusal
 
 SWEEP = (
     "sweep --preset ethereum --node-count 30 --time-limit 6 --recovery 3s --d 4..6 --idontwant "
-    "--no-idontwant --value-size 2kB,128kB --seeds 1 --output runs.ndjson"
+    "--no-idontwant --value-size 2kB,128kB --runs 1 --output runs.ndjson"
 ).split()
 
 
@@ -48,13 +48,14 @@ def test_runs_without_deliveries_are_replayed_reported_and_continued():
     output(*SWEEP)
     path = pathlib.Path("runs.ndjson")
     runs = [json.loads(line) for line in path.read_text().splitlines()[:3]]
-    for run in runs:
-        del run["net"]["servers"]["by-kind"]
-        del run["propagation"]["delivery-latencies"], run["propagation"]["duplicates-per-node"]
+    for old in runs:
+        old["version"] = "0.7.0"
+        del old["net"]["servers"]["by-kind"]
+        del old["propagation"]["delivery-latencies"], old["propagation"]["duplicates-per-node"]
     path.write_text("".join(json.dumps(run, separators=(",", ":")) + "\n" for run in runs))
     assert "3, all as in the file" in output("replay", path)
     assert "longest latency" in output("report", path)
-    assert "3 of 12 runs were in" in output(*SWEEP)
+    assert "3 of 12 runs were in" in laboratory.run(*SWEEP).stdout
 
 
 def test_full_uplinks_get_more_time_and_not_more_traffic():

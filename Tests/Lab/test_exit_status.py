@@ -14,13 +14,13 @@ SHORT = ["--time-limit", "1"]
 
 
 @pytest.mark.parametrize("words", [
-    ["--version"], ["run", "--help"], ["run", *SHORT], ["run", *SHORT, "--seeds", "3"],
+    ["--version"], ["run", "--help"], ["run", *SHORT], ["run", *SHORT, "--runs", "3"],
 ], ids=" ".join)
 def test_what_goes_well_ends_with_status_0(words):
     assert output(*words)
 
 
-@pytest.mark.parametrize("words", [[], ["--seeds", "3"]], ids=["run", "series"])
+@pytest.mark.parametrize("words", [[], ["--runs", "3"]], ids=["run", "series"])
 def test_lost_values_end_with_status_1(words):
     ended = run("run", *SHORT, "--loss", "1", *words)
     assert (ended.returncode, ended.stderr) == (1, "")
@@ -46,7 +46,7 @@ def test_wrong_words_end_with_status_2_and_no_report(words, says):
 
 
 def test_a_race_ends_well_be_its_runs_valid_or_not():
-    race = ["race", "grid", "heap", *SHORT, "--seeds", "2"]
+    race = ["race", "grid", "heap", *SHORT, "--runs", "2"]
     assert "both leave values missing" not in output(*race)
     assert "both leave values missing" in output(*race, "--loss", "1")
 
@@ -63,7 +63,7 @@ def test_one_flood_is_measured_alone():
 
 
 @pytest.mark.parametrize("words, progress, result", [
-    (["race", "grid", "heap", "--seeds", "100000", *SHORT], " of 200000 runs",
+    (["race", "grid", "heap", "--runs", "100000", *SHORT], " of 200000 runs",
      " of 100000 seeds"),
     (["explain", "3", *LONG_RUN], "million events", "PARTIAL      ended after "),
 ], ids=["race", "explain"])

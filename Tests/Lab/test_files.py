@@ -76,7 +76,7 @@ def test_two_outputs_are_never_one_file():
     ("trace", *LONG_RUN, "--output", "all.ndjson"),
 ], ids=" ".join)
 def test_an_output_is_never_the_file_that_standard_output_goes_to(words):
-    output("sweep", "--time-limit", "1", "--seeds", "2", "--output", "runs.ndjson")
+    output("sweep", "--time-limit", "1", "--runs", "2", "--output", "runs.ndjson")
     with open("all.ndjson", "a") as standard_output:
         refusal(*words, stdout=standard_output, says=["are the same file"])
 
@@ -87,7 +87,7 @@ def test_an_output_is_never_the_file_that_standard_output_goes_to(words):
     ("sweep", "--latency-map", "near.map", "--svg", "./near.map"),
 ], ids=" ".join)
 def test_an_output_is_never_an_input(words):
-    output("sweep", "--time-limit", "1", "--seeds", "2", "--output", "runs.ndjson")
+    output("sweep", "--time-limit", "1", "--runs", "2", "--output", "runs.ndjson")
     pathlib.Path("near.map").write_text("all n0-n24\nall all 5\n")
     refusal(*words, says=["are the same file"])
 
@@ -132,7 +132,7 @@ def test_an_unfinished_file_that_is_in_use_is_left_alone(start_trace):
 def test_a_sweep_that_is_ended_at_random_moments_gives_the_same_bytes_in_the_end(start, seed):
     # Every third run takes much longer than the others, which wait for it.
     options = [
-        "--node-count", "49,4,5", "--time-limit", "4", "--seeds", "30", "--svg", "chart.svg",
+        "--node-count", "49,4,5", "--time-limit", "4", "--runs", "30", "--svg", "chart.svg",
         "--output", "runs.ndjson"]
     output("sweep", *options)
     expected = contents()
@@ -159,7 +159,7 @@ def test_a_sweep_that_is_ended_at_random_moments_gives_the_same_bytes_in_the_end
 # The user's own files, which may begin like ours.
 
 SHIVIZ_START = r"(?<host>\S+) (?<clock>{.*})\n(?<event>.*)" + "\n\n"
-SHORT_SWEEP = ["sweep", "--seeds", "1", *SHORT_TRACE]
+SHORT_SWEEP = ["sweep", "--runs", "1", *SHORT_TRACE]
 
 
 @pytest.mark.parametrize("words, name, text", [

@@ -24,7 +24,7 @@ def report(line, *words):
 @pytest.mark.parametrize("guess, spelled_out", [
     ("heap --nodes 9", "--topology heap --node-count 9"),
     ("--seed 3 tree4 plumtree", "--seed 3 --topology tree4 --dissemination plumtree"),
-    ("blog-heap --runs 2", "--preset blog-heap --seeds 2"),
+    ("blog-heap --runs 2", "--preset blog-heap --runs 2"),
     ("--protocol swim --gossip-nodes 2", "--dissemination memberlist --dissemination-fanout 2"),
     ("--protocol push-pull --fanout 3",
      "--dissemination none --gossip-mode push-pull --gossip-fanout 3 --gossip-clock synchronous "
@@ -148,7 +148,7 @@ def test_a_session_can_be_traced_explained_and_swept(folder):
     assert json.loads(output("sweep", *BURST, "--runs", "1"))["digest"] == digest
     assert "n0" in output("explain", "2", *BURST)
     text = output("run", "--do", "heap@0 end@2")
-    assert "heap@0" in text and "--rate 2" in text
+    assert "heap@0" in text and "--rate 100 --gossip-mode none" in text
 
 
 @pytest.mark.parametrize("words", [

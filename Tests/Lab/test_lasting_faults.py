@@ -1,12 +1,11 @@
 """What the laboratory says about the hub, and about faults that last until the clients stop."""
 
 import json
-import pathlib
 import shutil
 
 import pytest
 
-from laboratory import output, run
+from laboratory import output, refusal, run
 from programs import ROOT
 
 QUIET = ["--node-count", "5", "--rate", "0", "--batch-interval", "100ms", "--time-limit", "300"]
@@ -52,13 +51,10 @@ def test_the_default_node_is_never_taken_for_an_earlier_model():
     assert ended.stderr == "" and "missing" not in ended.stdout
 
 
-def test_a_stored_sweep_continues_with_a_hub_that_skips_anti_entropy():
-    stored = ROOT / "Tests/PromisesTests/Stored/0.10.0/sweep-hub-skipping.ndjson"
-    shutil.copy(stored, "runs.ndjson")
-    ended = run(
+def test_a_stored_sweep_whose_hub_skipped_anti_entropy_is_reported_but_not_continued():
+    shutil.copy(ROOT / "Tests/PromisesTests/Stored/0.10.0/sweep-hub-skipping.ndjson", "runs.ndjson")
+    assert len(run("report", "runs.ndjson", "--format", "csv").stdout.splitlines()) == 1 + 10
+    refusal(
         "sweep", "--protocol", "flood,hub,direct", "--gossip-mode", "push,pull",
-        "--time-limit", "1", "--runs", "3", "--output", "runs.ndjson")
-
-    assert ended.returncode == 0 and "10 of 15 runs were in" in ended.stdout, ended.stderr
-    assert "a hub without anti-entropy" in ended.stderr
-    assert pathlib.Path("runs.ndjson").read_text().startswith(stored.read_text())
+        "--time-limit", "1", "--runs", "3", "--output", "runs.ndjson",
+        says=["--gossip-mode none", "version 0.10.0", "name another file"])

@@ -113,7 +113,7 @@ def test_a_flood_finds_the_shortest_paths(folder, seed):
     [
         ["run", "--format", "json"],
         ["trace"],
-        ["sweep", "--seeds", "2", "--format", "ndjson"],
+        ["sweep", "--runs", "2", "--format", "ndjson"],
     ],
 )
 def test_stored_runs_need_no_file(folder, command):

@@ -22,6 +22,6 @@ def test_only_invalid_runs_are_blamed_for_a_missing_front(options, is_valid):
 def test_a_sweep_over_the_node_count_has_no_caution_about_a_front():
     text = output(
         "sweep", "--topology", "grid,line", "--node-count", "5,9", "--latency", "10,20",
-        "--seeds", "2", "--output", "runs.ndjson")
+        "--runs", "2", "--output", "runs.ndjson")
     assert "the conditions differ" not in text
     assert "the conditions differ" not in output("report", "runs.ndjson")

@@ -1,6 +1,5 @@
-"""Typed commands run today's models. Old lines and files keep theirs, and say so."""
+"""Typed commands run today's models. An old line or file says that it may differ."""
 
-import json
 import pathlib
 import re
 import shlex
@@ -18,10 +17,6 @@ QUIET_HUB = "frontier-3d --value-interval 10s --time-limit 19"
 
 def lab(line):
     return run(*shlex.split(line))
-
-
-def digests(lines):
-    return [json.loads(line)["digest"] for line in lines]
 
 
 def fact(name, ended):
@@ -51,15 +46,6 @@ def test_a_new_sweep_has_no_old_model(line, invalid_counts):
     assert text.startswith("common") and "old model" not in text and "PARTIAL" not in text
 
 
-@pytest.mark.parametrize("options", [
-    "swim", "--dissemination memberlist", "--protocol hub", "--dissemination hub"])
-def test_the_advice_on_a_missing_end_leads_to_todays_model(options):
-    error = " ".join(lab(f"run {options} --do 'kill n3@2'").stderr.split())
-    after, before = re.search(r"such as (\S+) after the commands(?: with (\S+))?", error).groups("")
-    ended = lab(f"run {options} --do '{before} kill n3@2 {after}'")
-    assert (ended.returncode, ended.stderr) == (0, "") and "old model" not in ended.stdout
-
-
 def test_the_advice_on_a_duration_leads_to_todays_model():
     error = lab("run --protocol hub --do 'kill n0@2 for 1s end@9'").stderr
     commands = " ".join(re.search(r"write '(.*)' and '(.*)'", error).groups())
@@ -67,70 +53,31 @@ def test_the_advice_on_a_duration_leads_to_todays_model():
     assert (ended.returncode, ended.stderr) == (0, "")
 
 
-def test_a_printed_line_names_its_model_and_the_way_to_todays():
-    line = f"run --preset memberlist-lan --node-count 5 {SPLIT_BRAIN}"
-    old = lab(line)
-    assert [row.split()[0] for row in old.stdout.splitlines()[:2]] == ["valid", "old"]
-    assert fact("digest", lab(fact("repeat", old)[len("gossip-lab"):])) == fact("digest", old)
-
-    word = re.search(r"version=\S+", old.stderr)[0]
-    marked = lab(line.replace("'cut", f"'{word} cut"))
-    today = lab(fact("for today's", old)[len("gossip-lab"):])
-    assert today.returncode == 1 and fact("digest", today) == fact("digest", marked)
+def test_times_with_and_without_units_give_the_same_run():
+    for commands in ("kill n3@2 end@12", "kill n3@2s end@12s"):
+        ended = lab(f"run --preset memberlist-lan --do '{commands}'")
+        assert fact("counts", ended).startswith("4937 messages") and ended.stderr == ""
 
 
-@pytest.mark.parametrize("version, is_old", [("0.10.0", True), (None, False)])
-def test_only_an_old_file_implies_a_model(version, is_old):
-    report = json.loads(lab(f"run {QUIET_HUB} --format json").stdout)
-    report["scenario"]["fault"] = ["kill n0 at 12s for 1s"]
-    report["version"] = version or report["version"]
-    pathlib.Path("r.json").write_text(json.dumps(report))
-    ended = lab("run r.json")
-    assert (ended.returncode, "restarts as in 0.9.0" in ended.stdout) == (int(is_old), is_old)
-    assert ("restarts as in 0.9.0" in lab("run r.json --format json").stderr) == is_old
-    if is_old:
-        assert lab(fact("for today's", ended)[len("gossip-lab"):]).returncode == 0
+def test_a_crash_in_do_is_the_crash_of_a_fault():
+    for crash in ("--do 'kill n3@2s restart n3@5s'", "--fault 'kill n3 at 2s for 3s'"):
+        assert lab(f"run --time-limit 20 {crash}").stdout.startswith("INVALID")
 
 
-@pytest.mark.parametrize("name", ["end-memberlist", "end-hub", "end-epidemic", "end-share"])
-def test_a_sweep_of_0_10_0_with_an_end_continues_as_it_began(name):
-    path = STORED / f"0.10.0/sweep-{name}.ndjson"
-    stored = path.read_text().splitlines(keepends=True)
-    command = path.with_suffix(".txt").read_text().removeprefix("gossip-lab")
-    assert "all as in the file" in run("replay", path).stdout
-    shutil.copy(path, "whole.ndjson")
-    # The second line is torn.
-    pathlib.Path("torn.ndjson").write_text(stored[0] + stored[1][:len(stored[1]) // 2])
-
-    for file in ("whole.ndjson", "torn.ndjson"):
-        ended = lab(f"{command} --output {file}")
-        assert ended.returncode == 0 and "earlier model" in ended.stderr, ended.stderr
-        assert digests(pathlib.Path(file).read_text().splitlines()) == digests(stored)
-
-    # Without a whole line, nothing keeps the sweep from today's models.
-    pathlib.Path("begun.ndjson").write_text(stored[0][:-200])
-    ended = lab(f"{command} --output begun.ndjson")
-    assert (ended.returncode, ended.stderr) == (0, "")
-
-
-def test_a_sweep_of_0_11_0_keeps_the_nodes_of_its_first_seed():
+def test_a_sweep_of_0_11_0_with_the_nodes_of_its_first_seed_is_not_continued():
     path = STORED / "0.11.0/sweep-early-end.ndjson"
-    stored = path.read_text().splitlines(keepends=True)
-    command = path.with_suffix(".txt").read_text().removeprefix("gossip-lab").split("--output")[0]
-    for name in ("own.ndjson", "first.ndjson"):
-        pathlib.Path(name).write_text(stored[0])
+    pathlib.Path(path.name).write_text(path.read_text().splitlines(keepends=True)[0])
 
-    for files in ("--output own.ndjson", "--output rest.ndjson --skip first.ndjson"):
-        assert "the commands of its first seed" in lab(f"{command} {files}").stderr
-    for files in ("own.ndjson", "rest.ndjson first.ndjson"):
-        assert lab(f"report {files}").stdout == run("report", path).stdout
+    ended = lab(path.with_suffix(".txt").read_text().removeprefix("gossip-lab"))
+    assert ended.returncode == 2 and "earlier model" in ended.stderr
+    assert "name another file" in ended.stderr
+    assert "to run anew" in lab(f"report {path.name}").stdout
 
-    # A new shard would have today's commands.
-    lines = lab(f"{command} --shard 1/2 --skip first.ndjson").stdout
-    assert "incomplete: use this command" in run("report", "-", input=lines).stdout
 
-    today = digests(lab(command).stdout.splitlines())
-    assert today[:2] == digests(stored[:2]) and today[2:] != digests(stored[2:])
+def test_a_percentage_in_a_setting_leaves_a_sweep_resumable():
+    lines = lab("sweep --node-count 4 --time-limit 1 --runs 2 --do 'loss 10%@0.5s'").stdout
+    pathlib.Path("runs.ndjson").write_text(lines.splitlines(keepends=True)[0])
+    assert fact("to finish", lab("report runs.ndjson")).endswith("--output runs.ndjson")
 
 
 RESTARTS = "broadcast n1@0.1s kill n1@1s restart n1@1.5s kill n1@4s restart n1@4.5s"
@@ -142,7 +89,8 @@ DURABLE_PAIR = "default-node --node-count 2 --rate 0 --durable --time-limit 8 --
     ("run --scenario session.json --runs 2", 0, True),
     (f"run {DURABLE_PAIR} --do 'version=0.11.0 {RESTARTS}'", 0, True),
     (f"run {DURABLE_PAIR} --do '{RESTARTS}'", 0, False),
-    (f"sweep {DURABLE_PAIR} --do '{RESTARTS}' --runs 3 --output sweep.ndjson", 0, True),
+    (f"sweep {DURABLE_PAIR} --no-hand-off --do '{RESTARTS}' --runs 3 --output sweep.ndjson",
+     0, True),
     ("run --scenario trace.ndjson", 0, True),
     ("explain trace.ndjson", 0, True),
     ("explain --trace trace.ndjson", 0, True),
@@ -157,7 +105,7 @@ def test_a_run_of_a_corrected_protocol_opens(line, status, has_notice):
 
 
 def test_a_repeated_sweep_is_not_taken_for_an_edited_one():
-    lab(f"sweep {DURABLE_PAIR} --do '{RESTARTS}' --runs 2 --output new.ndjson")
+    lab(f"sweep {DURABLE_PAIR} --no-hand-off --do '{RESTARTS}' --runs 2 --output new.ndjson")
     error = run("report", "new.ndjson", STORED / "0.11.0/corrected/sweep.ndjson").stderr
     assert "corrected after version 0.11.0" in error and "edited" not in error
 

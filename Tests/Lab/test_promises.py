@@ -12,9 +12,9 @@ import subprocess
 import pytest
 
 from laboratory import output, refusal, run
-from programs import DASHBOARD, NODE, PATIENCE, ROOT
+from programs import DASHBOARD, NODE, PATIENCE
+from stored import EARLIER_MODELS, STORED, upgraded
 
-STORED = ROOT / "Tests/PromisesTests/Stored"
 RELEASES = [STORED / f"0.{minor}.0" for minor in (6, 7, 8, 9, 10, 11, 12, 13, 14, 15)]
 V6, V7, V8, V9, V10, V11, V12, V13, V14, V15 = RELEASES
 EXPECTED = {release: json.loads((release / "expected.json").read_text()) for release in RELEASES}
@@ -28,25 +28,23 @@ ADVISED_STORES = {
     for release in (V13, V14, V15) for name, expected in EXPECTED[release].pop("stores").items()}
 RUNS = {**EXPECTED[V7]["generators"], **EXPECTED[V8]["generators"], **EXPECTED[V8]["latencies"]}
 SERIES = [
-    V6 / "report-seeds.json", V9 / "report-runs.json", V11 / "report-series.json",
+    V9 / "report-runs.json", V11 / "report-series.json",
     V11 / "report-series-early-end.json", V12 / "report-series.json", V13 / "report-series.json",
     V14 / "report-series.json"]
 OLD_SWEEP = [
     "sweep", "--preset", "memberlist-lan", "--node-count", "10,20",
-    "--batch-interval", "100ms,200ms", "--time-limit", "3", "--seeds", "2"]
+    "--batch-interval", "100ms,200ms", "--time-limit", "3", "--runs", "2"]
 
 # These floods keep the limits of 3d, and lose values in the run with partitions that it requires.
 FLOODS_IN_3D = ["run heap --challenge 3d --seed 5", "run tree10 --challenge 3d --seed 6"]
 
+# These lines selected a model that has been removed, so they have today's figures.
+OLD_MODEL_LINES = re.compile(
+    r" --legacy-|version=0\.[679]\.0|memberlist-lan --node-count 12 --seed 7 --do")
+
 
 def report(*words, **settings):
     return json.loads(run("run", *words, "--format", "json", **settings).stdout)
-
-
-def upgraded(line):
-    """Returns the words of a stored command line, after the changelog's step for `default-node`."""
-    words = shlex.split(line)
-    return [*words, "--no-hand-off"] if "default-node" in words else words
 
 
 def without(members, *names):
@@ -57,7 +55,17 @@ def as_released(value, stored):
     """Returns a report without the members that are newer than the stored report."""
     if not isinstance(value, dict) or not isinstance(stored, dict):
         return value
+    # A report has no flags of removed models. One that was off has not changed the run.
+    value = value | {name: False for name in stored if name.startswith("legacy-")}
     return {name: as_released(value[name], stored[name]) for name in stored if name in value}
+
+
+def assert_keeps_figures(line, again, expected):
+    """Checks the report on a stored command line. That of a removed model keeps its scenario."""
+    if OLD_MODEL_LINES.search(line):
+        options = expected.get("scenario", {})
+        expected = {"scenario": without(options, *(name for name in options if "legacy-" in name))}
+    assert as_released(again, expected) == expected
 
 
 def for_each(part):
@@ -75,8 +83,19 @@ def assert_keeps_cells(stored, text):
         if stored.parent == V7 and old.get("puzzle") == "challenge-3e":
             # It is now graded with ten seeds.
             changed += ["score", "best"]
+        old = {name: cell for name, cell in old.items() if not name.startswith("legacy-")}
         cells = [list(without(row, *changed).items()) for row in (old, new)]
         assert list(new)[:len(old)] == list(old) and cells[1][:len(cells[0])] == cells[0]
+
+
+def as_utf_8(path):
+    """Returns a user's file, after the changelog's step if it is in Windows-1252."""
+    if path not in (V6 / "clouds.csv", V7 / "towns.csv"):
+        return path
+    refusal("topology", path, says=["not UTF-8"])
+    converted = pathlib.Path(path.name).absolute()
+    converted.write_bytes(path.read_bytes().decode("cp1252").encode())
+    return converted
 
 
 def lines_of(path):
@@ -87,12 +106,16 @@ def assert_keeps_lines(stored, lines):
     """Checks that the lines of a sweep have the members and values of the stored lines."""
     for old, new in zip(stored, lines, strict=True):
         expected = without(old, "version", "engine")
+        if "sweep" in old:
+            # The arguments have had their upgrade steps. The ID is a hash of the scenarios' keys.
+            has_lost_keys = any(name.startswith("legacy-") for name in old["scenario"])
+            expected["sweep"] = without(old["sweep"], "arguments", *["id"] * has_lost_keys)
         assert as_released(new, expected) == expected
 
 
 def commands_in(path):
     """Returns the arguments of each command in a file."""
-    return [shlex.split(line)[1:] for line in path.read_text().splitlines()]
+    return [upgraded(line)[1:] for line in path.read_text().splitlines()]
 
 
 @pytest.mark.parametrize("name", sorted(
@@ -100,7 +123,7 @@ def commands_in(path):
     for pattern in (
         "report-*.json", "session*.json", "sweep.ndjson", "sweep-p*json", "trace*json", "runs*json")
     for path in release.glob(pattern)
-    if path not in SERIES and "earlier" not in path.name))
+    if path not in SERIES and f"{release.name}/{path.name}" not in EARLIER_MODELS))
 def test_a_stored_run_is_the_same_again(name):
     code = [f"--protocol={file}.py" for file in ("protocol", "mean") if file in name]
     text = output("replay", STORED / name, *code, cwd=(STORED / name).parent if code else None)
@@ -122,7 +145,7 @@ def test_a_trace_has_its_digest(name, digest):
 def test_a_report_on_many_seeds_is_the_same_again(path):
     stored = json.loads(path.read_text())
     count = str(stored["seeds"]["count"])
-    again = as_released(report("--scenario", path, "--seeds", count), stored)
+    again = as_released(report("--scenario", path, "--runs", count), stored)
     assert without(again, "version", "engine") == without(stored, "version", "engine")
 
 
@@ -136,19 +159,19 @@ def test_each_seed_of_a_reopened_report_chooses_the_same_nodes(release, line):
 def test_a_command_of_the_dashboard_gives_its_figures(path, expected):
     program, *words = upgraded(path.read_text())
     again = report(*(words[1:] if program == "gossip-lab" else words), cwd=path.parent)
-    assert as_released(again, expected) == expected
+    assert_keeps_figures(path.read_text(), again, expected)
 
 
 @for_each("maps")
 def test_a_latency_map_has_its_latencies(path, expected):
     node_count = str(EXPECTED[path.parent].get("map-nodes", 6))
-    again = report("--latency-map", path, "--node-count", node_count, "--time-limit", "1")
+    again = report("--latency-map", as_utf_8(path), "--node-count", node_count, "--time-limit", "1")
     assert again["scenario"]["latency-map-text"] == expected
 
 
 @for_each("graphs")
 def test_a_graph_has_its_figures(path, expected):
-    ended = run("topology", path.name, "--format", "json", cwd=path.parent)
+    ended = run("topology", path.name, "--format", "json", cwd=as_utf_8(path).parent)
     assert as_released(json.loads(ended.stdout), expected) == expected
 
 
@@ -213,7 +236,7 @@ def test_a_trace_is_explained_without_other_files(path):
     (release, line) for release in RELEASES[3:] for line in EXPECTED[release]["lines"]])
 def test_a_command_line_gives_its_figures(release, line):
     expected = EXPECTED[release]["lines"][line]
-    assert as_released(report(*upgraded(line)[1:], cwd=release), expected) == expected
+    assert_keeps_figures(line, report(*upgraded(line)[1:], cwd=release), expected)
 
 
 @pytest.mark.parametrize("line, verdict", EXPECTED[V9]["verdicts"].items())
@@ -251,8 +274,11 @@ def test_the_dashboard_exports_the_same_tables(start_in_terminal, path, expected
     session.press("e")
     session.wait_for("gossip-1")
     for name in expected:
-        exported = pathlib.Path(name.replace(path.stem, "gossip-1"))
-        assert_keeps_cells(path.with_name(name), exported.read_text())
+        exported = pathlib.Path(name.replace(path.stem, "gossip-1")).read_text()
+        if f"{path.parent.name}/{path.name}" in EARLIER_MODELS:
+            assert len(exported.splitlines()) > 1
+        else:
+            assert_keeps_cells(path.with_name(name), exported)
 
 
 @for_each("screens")
@@ -289,46 +315,44 @@ def test_a_race_keeps_its_members(release):
     assert as_released(json.loads(text), stored) == stored
 
 
-def test_a_solution_under_an_earlier_rule_is_recognized():
-    line = "A: gossip-tui lesson puzzles challenge-3e --solution "
-    moves = "'dissemination hub, batch-interval 1850ms'"
-    text = output("lesson", "puzzles", "--grade", "-", input=line + moves)
-    assert "not solved" in text and "this met the earlier rule, with 605" in text
-
-
 @for_each("grades")
 def test_solutions_have_their_grades(path, expected):
     text = output("lesson", expected["lesson"], "--grade", path, "--format", "csv", cwd=path.parent)
     assert_keeps_cells(path.parent / expected["grades"], text)
 
 
-@pytest.mark.parametrize(
-    "release, options", [(V6, ["--legacy-memberlist"]), *((later, []) for later in RELEASES[1:])])
-def test_a_sweep_is_continued_and_its_columns_keep_their_places(release, options):
+@pytest.mark.parametrize("release", RELEASES[1:], ids=str)
+def test_a_sweep_is_continued_and_its_columns_keep_their_places(release):
     shutil.copy(V7 / "towns.txt", ".")
     shutil.copy(V14 / "gaps.csv", ".")
-    words = shlex.split((release / "sweep.txt").read_text())[1:]
+    (words,) = commands_in(release / "sweep.txt")
     stored = lines_of(release / "sweep.ndjson")
     first = (release / "sweep.ndjson").read_text().splitlines(keepends=True)[0]
     pathlib.Path("sweep.ndjson").write_text(first)
-    if options:
-        refusal(*words, "--no-legacy-memberlist", says=["line 1"])
     for count in (1, len(stored)):
-        ended = run(*words)
-        assert f"{count} of {len(stored)} runs were in" in ended.stdout
-        assert ("--legacy-memberlist" in ended.stderr) == bool(options)
+        assert f"{count} of {len(stored)} runs were in" in run(*words).stdout
     assert_keeps_lines(stored, lines_of("sweep.ndjson"))
+    assert "runs are missing" not in run("report", "sweep.ndjson").stdout
     # The tables of later versions are from other sweeps, and are among their "tables".
     if release not in (V10, V11, V12, V13, V14, V15):
-        output(*words[:-1], "sweep.csv", *options)
+        output(*(word.replace("sweep.ndjson", "sweep.csv") for word in words))
         assert_keeps_cells(release / "sweep.csv", pathlib.Path("sweep.csv").read_text())
 
 
-@pytest.mark.parametrize(
-    "words", commands_in(V11 / "shards.txt") + commands_in(V11 / "sweep-early-end.txt"),
-    ids=lambda words: words[-1])
-def test_a_shard_or_a_sweep_with_commands_is_continued_with_the_same_runs(words):
-    stored = V11 / words[-1]
+@pytest.mark.parametrize("release", [V11, V14], ids=str)
+def test_a_sweep_that_had_other_defaults_prints_the_command_that_continues_it(release):
+    shutil.copy(V14 / "gaps.csv", ".")
+    first = (release / "sweep.ndjson").read_text().splitlines(keepends=True)[0]
+    pathlib.Path("sweep.ndjson").write_text(first)
+    error = refusal(*shlex.split((release / "sweep.txt").read_text())[1:], says=[release.name])
+
+    assert run(*shlex.split(error.rpartition("gossip-lab")[2])).returncode == 0
+    assert_keeps_lines(lines_of(release / "sweep.ndjson"), lines_of("sweep.ndjson"))
+
+
+@pytest.mark.parametrize("words", commands_in(V11 / "shards.txt"))
+def test_a_shard_is_continued_with_the_same_runs(words):
+    stored = V11 / words[words.index("--output") + 1]
     pathlib.Path(stored.name).write_text(stored.read_text().splitlines(keepends=True)[0])
     run(*words)
     assert_keeps_lines(lines_of(stored), lines_of(stored.name))
@@ -372,7 +396,7 @@ def test_the_printed_command_finishes_a_sweep_whose_graph_came_from_a_pipe():
 def test_advice_keeps_its_members():
     stored = json.loads((V6 / "advice.json").read_text())
     again = json.loads(output(
-        "advise", "--node-count", "12", "--latency", "20", "--seed", "7", "--seeds", "3",
+        "advise", "--node-count", "12", "--latency", "20", "--seed", "7", "--runs", "3",
         "--goal", "p99 <= 400ms", "--format", "json"))
     assert stored.keys() <= again.keys() and stored["rows"][0].keys() <= again["rows"][0].keys()
     assert stored["scenario"].items() <= again["scenario"].items()
@@ -385,7 +409,8 @@ def test_advice_keeps_its_members():
 def test_memberlist_has_no_probes_in_a_command_of_engine_2(options, commands, without_probes):
     old = report(*options, "--do", f"engine=2 {commands}")
     same = report(
-        *options, *without_probes, "--do", commands.replace("memberlist", "memberlist no-probes"))
+        *options, *without_probes, "--do",
+        "version=0.15.0 " + commands.replace("memberlist", "memberlist no-probes"))
     assert old["digest"] == same["digest"]
     assert old["digest"] != report(*options, "--do", f"engine=3 {commands}")["digest"]
 
@@ -396,77 +421,18 @@ def test_probes_that_are_asked_for_overrule_engine_2():
     assert old["digest"] == new["digest"]
 
 
-def test_only_a_command_that_may_be_of_either_engine_has_a_remark():
-    words = ["run", "--preset", "memberlist-lan", "--do"]
-    assert "memberlist as in 0.6.0" in run(*words, "kill n3@2 end@5").stderr
-    for engine in (2, 3, 4):
-        ended = run(*words, f"engine={engine} kill n3@2 end@5")
-        assert ended.returncode == 0 and "memberlist as in" not in ended.stderr
-    output(*words, "kill n3@2 end@5", "--rejoin-interval", "30s")
-    output("run", "--do", "kill n3@2 end@5")
-
-
-# The digests are those of version 0.6.0.
-@pytest.mark.parametrize("options, commands, digest", [
-    (["--preset", "memberlist-wan"], "cut n1|*@2 heal@80 gossip-interval 3s@90 end@100",
-     "bf10b2bd94954cb2"),
-    ([], "dissemination memberlist@1 kill n3@2 no-probes@9 probes@11 restart n3@20 "
-     "dissemination flood@40 dissemination memberlist@41 end@80", "22f495032d5959ee"),
-])
-def test_a_command_of_engine_3_has_the_legacy_memberlist(options, commands, digest):
-    words = [*options, "--node-count", "6", "--do"]
-    assert report(*words, f"engine=4 {commands}")["digest"] != digest
-    assert report(*words, f"engine=3 {commands}")["digest"] == digest
-    pathlib.Path("again.json").write_text(run("run", *words, commands, "--format", "json").stdout)
-    assert digest in output("replay", "again.json")
-
 
 @pytest.mark.parametrize("cut", [0, 700])
 def test_a_sweep_from_before_probes_is_continued_without_them(cut):
     old = (STORED / "0.5.0/sweep-unfinished.ndjson").read_text()
     pathlib.Path("old.ndjson").write_text(old)
-    listed = run(*OLD_SWEEP, "--output", "old.ndjson", "--list-jobs")
-    assert listed.returncode == 0 and "--no-probes" in listed.stderr
-    jobs = listed.stdout.splitlines()
-    assert len(jobs) == 3 and all("--no-probes" in job for job in jobs)
-    refusal(*OLD_SWEEP, "--probes", "--output", "old.ndjson", says=["line 1"])
+    refusal(*OLD_SWEEP, "--output", "old.ndjson", says=["line 1", "--no-probes", "version 0.5.0"])
+
+    words = [*OLD_SWEEP, "--no-probes", "--output"]
+    assert len(run(*words, "old.ndjson", "--list-jobs").stdout.splitlines()) == 3
     pathlib.Path("old.ndjson").write_text(old[:len(old) - cut])
-    output(*OLD_SWEEP, "--no-probes", "--output", "new.ndjson")
+    output(*words, "new.ndjson")
     for _ in range(2):
-        ended = run(*OLD_SWEEP, "--output", "old.ndjson")
-        assert ended.returncode == 0 and "--no-probes" in ended.stderr
+        assert run(*words, "old.ndjson").returncode == 0
         assert [line["digest"] for line in lines_of("old.ndjson")] == [
             line["digest"] for line in lines_of("new.ndjson")]
-
-
-HUB = V9 / "hub-restart"
-HUB_OPTIONS = ["--node-count", "3", "--value-interval", "10s", "--time-limit", "4"]
-HUB_KILL = ["--fault", "kill n0 at 2s for 1s"]
-
-
-@pytest.mark.parametrize("name", ["report.json", "session.json", "sweep.ndjson", "trace.ndjson"])
-def test_a_stored_hub_still_sleeps_after_its_restart(name):
-    assert "as in the file" in output("replay", HUB / name)
-
-
-def test_a_printed_line_keeps_its_restarts_unless_it_says_otherwise():
-    typed = ["frontier-3d", *HUB_OPTIONS, "--do", "kill n0@2 restart n0@3 end@14"]
-    words = ["--preset", *typed]
-    assert report(*words)["digest"] == json.loads((HUB / "session.json").read_text())["digest"]
-    assert "restarts as in 0.9.0" in run("run", *words).stderr
-
-    for new in typed, [*words, "--no-legacy-restarts"], ["hub", *HUB_OPTIONS, *HUB_KILL]:
-        stored = output("run", *new, "--format", "json")
-        assert json.loads(stored)["valid?"] is True
-        assert "as in the file" in output("replay", "-", input=stored)
-
-
-def test_a_sweep_with_restarts_continues_as_it_began():
-    shutil.copy(HUB / "sweep.ndjson", "sweep.ndjson")
-    ended = run(
-        "sweep", "--protocol", "flood,hub", *HUB_OPTIONS, *HUB_KILL, "--runs", "2",
-        "--output", "sweep.ndjson")
-    assert "--legacy-restarts" in ended.stderr
-    scenarios = [without(line["scenario"], "seed") for line in lines_of("sweep.ndjson")]
-    # A new line states the model that an old one implies.
-    assert [scenarios[0], scenarios[1] | {"legacy-restarts": True}] == scenarios[2:]

@@ -237,6 +237,5 @@ class Twice(Node):
             self.send(peer, "push", values=[])
 
 
-def test_timers_share_an_object_except_with_legacy_copying():
+def test_timers_share_an_object():
     assert [sent.peer for sent in Driver(Twice).advance(1)] == [1]
-    assert [sent.peer for sent in Driver(Twice, legacy_copying=True).advance(1)] == [1, 2]

@@ -159,8 +159,8 @@ def test_a_file_imports_a_package_and_a_handler_a_module(write, folder):
 def test_a_sweep_has_a_column_for_each_setting_and_can_be_continued(write):
     write(FANOUT)
     sweep = ["sweep", *FILE, *SHORT, "--set", "fanout=2..4/1", "--output", "s.ndjson"]
-    assert run(*sweep, "--seeds", "1").returncode == 0
-    assert run(*sweep, "--seeds", "2").returncode == 0
+    assert run(*sweep, "--runs", "1").returncode == 0
+    assert run(*sweep, "--runs", "2").returncode == 0
     lines = output("report", "s.ndjson").splitlines()
     heading = next(place for place, line in enumerate(lines) if line.split()[:1] == ["fanout"])
     assert [line[2:].split()[0] for line in lines[heading + 1 : heading + 4]] == ["2", "3", "4"]
@@ -169,7 +169,7 @@ def test_a_sweep_has_a_column_for_each_setting_and_can_be_continued(write):
 
 def test_a_file_races_a_topology(write):
     write(FANOUT)
-    assert "A: p.py" in output("race", "p.py", "heap", *SHORT, "--seeds", "2")
+    assert "A: p.py" in output("race", "p.py", "heap", *SHORT, "--runs", "2")
 
 
 def test_a_race_has_one_setting_for_both_and_another_for_each(write):

@@ -2,11 +2,10 @@
 
 import json
 import pathlib
-import shutil
 import subprocess
 
 import pytest
-from laboratory import output, refusal, run
+from laboratory import refusal, run
 
 from programs import DASHBOARD, PATIENCE, ROOT
 
@@ -16,6 +15,14 @@ COPYING = ROOT / "Tests/PromisesTests/Stored/0.8.0/copying"
 SHARING = ROOT / "Tests/PromisesTests/Stored/0.9.0/sharing"
 # Version 0.9.0 gave this file another graph in each run.
 UNREPEATABLE = SHARING / "library-session.json"
+# Version 0.8.0 copied all fields after each event, without which these files are wrong Python.
+HIDDEN_MISTAKES = {
+    "defaults": "copy.deepcopy(DEFAULTS)",
+    "habits": "COUNTS has changed",
+    "reset": "copy.deepcopy(NO_VOTES)",
+    "robin": "robin.py:12: RuntimeError",
+    "view_dict": "view_dict.py:9: TypeError",
+}
 SHORT = ["--rate", "2", "--time-limit", "2"]
 
 
@@ -36,7 +43,7 @@ def dashboard(session, file):
 
 @pytest.mark.parametrize(
     "path",
-    sorted({*COPYING.glob("*json"), *SHARING.glob("*json")} - {UNREPEATABLE}),
+    sorted({*SHARING.glob("*json")} - {UNREPEATABLE}),
     ids=lambda path: f"{path.parent.name}/{path.name}",
 )
 def test_a_stored_run_is_the_same_again(path):
@@ -46,34 +53,12 @@ def test_a_stored_run_is_the_same_again(path):
 
 
 @pytest.mark.parametrize("name", ["library", "ranking", "with_path"])
-def test_a_file_that_shares_nothing_needs_no_option(name):
+def test_a_file_that_shares_nothing_keeps_its_run(name):
     assert report(f"{name}.py", *SHORT)["digest"] == digest(COPYING / f"{name}.json")
 
 
-def test_the_option_selects_copying_and_is_stored():
-    assert report("backoff.py", *SHORT)["digest"] == digest(SHARING / "backoff.json")
-    copied = report("backoff.py", *SHORT, "--legacy-copying")
-    assert copied["digest"] == digest(COPYING / "backoff.json")
-    pathlib.Path("new.json").write_text(json.dumps(copied))
-    again = report("--scenario", pathlib.Path("new.json").absolute(), "--protocol", "backoff.py")
-    assert again == copied
-
-
-def test_the_option_gives_a_line_without_clients_its_first_value():
-    line = ["beat.py", "--rate", "0", "--do", "end@3"]
-    assert report(*line)["digest"] == "66db61c311bb6112"
-    assert report(*line, "--legacy-copying")["digest"] == "791c86cdf82f48fc"
-
-
-@pytest.mark.parametrize("command", ["run", "race grid --runs 2", "sweep --runs 1 --list-jobs"])
-def test_a_printed_command_keeps_the_option(command):
-    words = [*command.split(), "backoff.py", *SHORT, "--legacy-copying"]
-    lines = run(*words, cwd=COPYING).stdout.splitlines()
-    assert "gossip-lab run" in lines[-1] and "--legacy-copying" in lines[-1]
-
-
 @pytest.mark.parametrize("command", ["run", "explain", "trace"])
-@pytest.mark.parametrize("path", [SHARING / "backoff.json", COPYING / "backoff-session.json"])
+@pytest.mark.parametrize("path", [SHARING / "backoff.json"])
 def test_a_file_that_gives_another_run_gets_a_notice(command, path):
     stored = json.loads(path.read_text())
     for digest, has_notice in (stored["digest"], False), ("0" * 16, True):
@@ -82,22 +67,24 @@ def test_a_file_that_gives_another_run_gets_a_notice(command, path):
         assert ("differs from the saved run" in ended.stderr) == has_notice
 
 
+@pytest.mark.parametrize("path", sorted(COPYING.glob("*json")), ids=lambda path: path.name)
+def test_a_run_of_0_8_0_opens_or_names_the_mistake_that_copying_hid(path):
+    name = path.stem.partition("-")[0]
+    ended = run("run", "--scenario", path, "--protocol", f"{name}.py", cwd=COPYING)
+    if name in HIDDEN_MISTAKES:
+        assert ended.returncode == 2 and HIDDEN_MISTAKES[name] in ended.stderr
+    else:
+        assert ended.stdout.startswith(("valid", "INVALID", "PARTIAL")), ended
+
+
 def test_a_field_that_is_a_global_is_told_to_take_a_copy():
-    advice = ["self.config", "copy.deepcopy(DEFAULTS)", "--legacy-copying"]
+    advice = ["self.config", "copy.deepcopy(DEFAULTS)"]
     refusal("run", COPYING / "defaults.py", *SHORT, says=advice)
 
 
 def test_a_session_of_0_8_0_opens_on_the_dashboard():
     ended = dashboard(COPYING / "backoff-session.json", "backoff.py")
-    assert (ended.returncode, ended.stderr) == (0, "")
-
-
-def test_a_sweep_of_0_8_0_continues_with_copying():
-    shutil.copytree(COPYING, ".", dirs_exist_ok=True)
-    options = ["--node-count", "3", "--rate", "2", "--time-limit", "1", "--runs", "2"]
-    ended = run("sweep", "backoff.py", *options, "--output", "backoff-sweep.ndjson")
-    assert "continues with '--legacy-copying'" in ended.stderr
-    assert "2, all as" in output("replay", "backoff-sweep.ndjson", "--protocol", "backoff.py")
+    assert ended.returncode == 0 and "version 0.8.0" in ended.stderr
 
 
 def test_a_run_that_its_version_could_not_repeat_is_not_called_edited():

@@ -6,7 +6,7 @@ import pytest
 
 from laboratory import run
 
-WITHOUT_GOSSIP = ["--preset", "ethereum", "--d-lazy", "0", "--gossip-factor", "0", "--seeds", "3"]
+WITHOUT_GOSSIP = ["--preset", "ethereum", "--d-lazy", "0", "--gossip-factor", "0", "--runs", "3"]
 
 
 @pytest.mark.parametrize("goal", [

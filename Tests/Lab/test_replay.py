@@ -49,7 +49,7 @@ def test_a_report_on_who_is_alive_is_replayed():
 
 def test_the_runs_of_a_sweep_are_replayed():
     output(
-        "sweep", *SMALL, "--topology", "grid,heap", "--seeds", "5", "--output", "runs.ndjson")
+        "sweep", *SMALL, "--topology", "grid,heap", "--runs", "5", "--output", "runs.ndjson")
     assert output("replay", "runs.ndjson") == "runs         10, all as in the file\n"
 
 

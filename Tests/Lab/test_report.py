@@ -10,7 +10,7 @@ import pytest
 from laboratory import output, refusal, run
 
 # The challenge's cluster, for which charts show the reference curve and the limits.
-SWEEP = ["sweep", "--topology", "heap,tree4", "--batch-interval", "0ms,100ms", "--seeds", "3"]
+SWEEP = ["sweep", "--topology", "heap,tree4", "--batch-interval", "0ms,100ms", "--runs", "3"]
 
 
 @pytest.fixture

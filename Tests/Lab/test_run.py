@@ -41,7 +41,7 @@ def test_a_run_of_a_million_nodes_can_be_ended_with_the_figures_so_far(run):
 
 
 def test_a_series_shows_its_progress_and_ctrl_c_ends_it_with_the_runs_so_far(run):
-    session = run("--seeds", "100000", "--time-limit", "1")
+    session = run("--runs", "100000", "--time-limit", "1")
     # Of these, only the first without a gap are reported.
     session.wait_until(lambda: re.search(r"\d{3} of 100000 runs", session.text), "100 runs")
     session.press(CTRL_C)

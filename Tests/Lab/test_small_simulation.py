@@ -82,7 +82,7 @@ class FloodOfClients(Clients, Flood):
 def assert_agreement(options, simulation, settings, seed_count=8):
     """Runs both programs, and compares their figures within the statistical error."""
     lines = output(
-        "sweep", *options, "--seed", "1", "--seeds", str(seed_count), "--format", "ndjson")
+        "sweep", *options, "--seed", "1", "--runs", str(seed_count), "--format", "ndjson")
     reports = [json.loads(line) for line in lines.splitlines()]
     assert len(reports) == seed_count
     # Like Maelstrom's, the clients of the laboratory begin most operations a little late.

@@ -25,7 +25,7 @@ def test_a_file_option_reads_a_pipe(name):
     expected = json.loads(report)["digest"]
     assert digest(*RUN, "--latency-map", name, input=MAP) == expected
     assert digest("run", "--scenario", name, "--format", "json", input=report) == expected
-    for command in (["trace"], ["explain", "0"], ["race", "grid", "line", "--seeds", "2"]):
+    for command in (["trace"], ["explain", "0"], ["race", "grid", "line", "--runs", "2"]):
         assert output(*command, *RUN[1:5], "--latency-map", name, input=MAP)
 
 

@@ -17,7 +17,7 @@ from programs import LABORATORY, PATIENCE
 CTRL_C = "\x03"
 # Twelve short runs.
 COMMON = ["--time-limit", "1", "--fault", "cut n0|n1,n5 at 0.2s for 0.3s"]
-SMALL = ["--topology", "grid,heap", "--batch-interval", "0ms,100ms", "--seeds", "3", *COMMON]
+SMALL = ["--topology", "grid,heap", "--batch-interval", "0ms,100ms", "--runs", "3", *COMMON]
 
 
 def sweep(*options, **settings):
@@ -83,7 +83,7 @@ def test_a_share_that_is_never_reached_is_called_so_in_goals_axes_and_tables():
 
 
 def test_a_sweep_with_runs_that_are_not_valid_ends_well():
-    assert '"valid?":false,"sweep"' in sweep("--time-limit", "1", "--loss", "1", "--seeds", "2")
+    assert '"valid?":false,"sweep"' in sweep("--time-limit", "1", "--loss", "1", "--runs", "2")
 
 
 def test_the_lines_that_gnu_parallel_makes_are_those_of_the_sweep(shell):
@@ -125,7 +125,7 @@ def interrupt(process):
 
 
 def test_a_sweep_that_ctrl_c_ended_goes_on_where_it_was(start):
-    options = ["--topology", "grid,heap,tree4", "--seeds", "40", "--time-limit", "10"]
+    options = ["--topology", "grid,heap,tree4", "--runs", "40", "--time-limit", "10"]
     process = start("sweep", *options, "--output", "runs.ndjson")
     wait_for_lines(3, process, "runs.ndjson")
     count = int(re.fullmatch(
@@ -160,7 +160,7 @@ def test_without_a_terminal_there_is_no_progress(start):
 
 
 def test_an_interrupted_sweep_leaves_the_picture_that_was_there(start):
-    output("sweep", "--seeds", "1", "--time-limit", "1", "--svg", "picture.svg")
+    output("sweep", "--runs", "1", "--time-limit", "1", "--svg", "picture.svg")
     picture = read("picture.svg")
     process = start("sweep", *MANY_RUNS, "--output", "runs.ndjson", "--svg", "picture.svg")
     wait_for_lines(1, process, "runs.ndjson")
@@ -230,7 +230,7 @@ def test_a_picture_that_cannot_be_is_refused_before_anything_runs(path):
 
 
 def test_a_file_with_anything_but_runs_of_the_sweep_is_refused_and_left_as_it_is():
-    pathlib.Path("runs.ndjson").write_text(sweep("--time-limit", "1", "--seeds", "1"))
+    pathlib.Path("runs.ndjson").write_text(sweep("--time-limit", "1", "--runs", "1"))
     refusal("sweep", *SMALL, "--output", "runs.ndjson", "--svg", "picture.svg", says=[
         "--output runs.ndjson", "line 1", "another sweep, with --", "name another file"])
 
@@ -262,7 +262,7 @@ def test_a_narrow_terminal_without_utf_8_has_a_short_bar_in_ascii(start_in_termi
 
 @pytest.mark.alone
 def test_a_short_sweep_shows_a_summary_and_neither_a_bar_nor_lines(start_in_terminal):
-    session = start_in_terminal(LABORATORY, "sweep", "--time-limit", "1", "--seeds", "2")
+    session = start_in_terminal(LABORATORY, "sweep", "--time-limit", "1", "--runs", "2")
     session.assert_ends(0)
     assert "msgs/op" in session.text
     assert b"of 2 runs, " not in session.output

@@ -31,7 +31,7 @@ def test_a_report_and_a_trace_need_no_file():
 
 def test_a_sweep_is_reported_without_the_file():
     path = graph_file("=net.dot")
-    sweep = ["sweep", "--topology", "./=net.dot,=net.dot+n0-n2", "--seeds", "2", *SHORT]
+    sweep = ["sweep", "--topology", "./=net.dot,=net.dot+n0-n2", "--runs", "2", *SHORT]
     output(*sweep, "--output", "runs.ndjson")
     output(*sweep, "--output", "runs.csv")
     assert ",'=net.dot+n0-n2," in pathlib.Path("runs.csv").read_text(encoding="utf-8")
@@ -41,7 +41,7 @@ def test_a_sweep_is_reported_without_the_file():
 
 def test_a_file_is_a_contender():
     graph_file()
-    race = output("race", "net.dot", "line", "--node-count", "4", "--seeds", "2", *SHORT)
+    race = output("race", "net.dot", "line", "--node-count", "4", "--runs", "2", *SHORT)
     assert "4 nodes, net" in race
 
 

@@ -156,7 +156,7 @@ def test_blocked_links_are_those_over_which_messages_are_cut():
 
 def test_a_trace_is_a_contender():
     output("trace", *SMALL, "--loss", "0.5", "--output", "trace.ndjson")
-    race = output("race", "trace.ndjson", "total", *SMALL, "--seeds", "2")
+    race = output("race", "trace.ndjson", "total", *SMALL, "--runs", "2")
     assert re.search(r"loss +0\.5 +0\n", race)
 
 
@@ -202,7 +202,7 @@ def test_a_full_disk_is_an_error_and_nothing_is_left_behind(small_disk):
 
 @pytest.mark.skipif(not os.path.exists("/dev/full"), reason="this system has no /dev/full")
 @pytest.mark.parametrize("command", [
-    ("trace",), ("run",), ("race", "grid", "heap", "--seeds", "1"), ("sweep", "--seeds", "1"),
+    ("trace",), ("run",), ("race", "grid", "heap", "--runs", "1"), ("sweep", "--runs", "1"),
 ], ids=lambda command: command[0])
 def test_a_full_disk_behind_stdout_is_an_error(command):
     with open("/dev/full", "w", encoding="utf-8") as full:

@@ -114,7 +114,7 @@ def test_commands_work_in_series_sweeps_and_races(seed):
     script = " ".join(f"{command}@{0.5 * step + 0.5}" for step, command in enumerate(commands))
     words = [
         "--protocol", PROTOCOLS[seed % len(PROTOCOLS)], "--node-count", "6", "--time-limit", "3",
-        "--do", script]
+        "--rate", "2", "--do", script]
     digest = json.loads(run("run", *words, "--format", "json").stdout)["digest"]
 
     series = json.loads(run("run", *words, "--runs", "2", "--format", "json").stdout)

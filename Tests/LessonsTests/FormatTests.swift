@@ -15,7 +15,7 @@ import Text
             "name: One, first\nscenario: --topology ring\ndo: heal@2\ndo: kill n3@1\nask: 1.5",
             Example.question + "\n### More\nRead on.")
         #expect(chapter.names == ["one", "first"] && chapter.title == "Chapter")
-        #expect(chapter.scenes[0].scenario.overlay == .ring)
+        #expect(chapter.scenes[0].scenario.topology == .ring)
         #expect(chapter.scenes[0].cues.map(\.command) == [.kill(NodeID(3)), .heal])
         #expect(chapter.end == .zero + .seconds(4))
         let question = try #require(chapter.question)

@@ -36,7 +36,7 @@ struct OptimaTests {
         let chapter = lesson.chapters[try lesson.index(of: proof.rawValue)]
         let puzzle = try #require(chapter.puzzle)
         let scenario = puzzle.emptyAttempt.scenario
-        let graph = scenario.overlay.neighbors(nodeCount: scenario.nodeCount).map {
+        let graph = scenario.topology.neighbors(nodeCount: scenario.nodeCount).map {
             $0.map(\.index)
         }
         let bound =

@@ -58,7 +58,7 @@ struct NodeOptionsTests {
 
             var test = Scenario().seeded(seed)
             test.broadcastProtocol = node.broadcastProtocol
-            test.overlay = node.overlay
+            test.topology = node.topology
             test.nodeCount = seed.isMultiple(of: 2) ? 5 : 25
             test.workload.rate = 10
             test.workload.timeLimit = .seconds(10)

@@ -31,15 +31,15 @@ def log(line):
     return ended.stderr
 
 
-def help_between(start, end):
+def help_between(start, end=None):
     text = subprocess.check_output([NODE, "--help-all"], text=True)
-    return text[text.index(start):text.index(end, text.index(start))]
+    return text[text.index(start):end and text.index(end, text.index(start))]
 
 
 @functools.cache
 def protocol_options():
     """Returns the spellings of each option of the built-in protocols, with values."""
-    text = help_between("  --graft-after", "CLIENTS:") + help_between("  --round-int", "REPEATING")
+    text = help_between("  --graft-after", "CLIENTS:") + help_between("  --round-int")
     found = re.findall(r"^  (--[\w-]+)(?:,| (<.*?>))", text, re.MULTILINE)
     return [
         [f"{name} {value}" for value in VALUES.get(name) or VALUES[kind]] if kind

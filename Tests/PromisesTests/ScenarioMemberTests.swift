@@ -22,10 +22,10 @@ import Testing
 
     /// A file of a version that did not have the option.
     @Test func aMissingOptionHasItsDefault() throws {
-        var scenario = Preset.blogHeapBatched.scenario
+        var scenario = NamedScenario.blogHeapBatched.scenario
         scenario.seed = 7
         let object = try Self.object(of: scenario)
-        let standard = try Self.object(of: Preset.blogHeap.scenario)
+        let standard = try Self.object(of: NamedScenario.blogHeap.scenario)
         for member in object.members {
             for absence in [JSONValue?.none, .some(.null)] where member.key != "time-limit" {
                 var other = object

@@ -15,8 +15,18 @@ import Testing
         ClusterRun(try StoredFile.session(at: StoredFile.path("0.7.0/session.json")))
     }
 
+    /// Returns the lines of a stored table, without the columns of removed models.
+    private static func rows(ofTable name: String) throws -> [Substring] {
+        let cell = /(?:^|,)("[^"]*"|[^,]*)/
+        let rows = try StoredFile.text(name).split(separator: "\n").map { line in
+            line.matches(of: cell).map(\.output.1)
+        }
+        let kept = rows[0].indices.filter { !rows[0][$0].hasPrefix("legacy-") }
+        return rows.map { row in kept.map { row[$0] }.joined(separator: ",")[...] }
+    }
+
     @Test func `The table of a session keeps its columns and cells`() throws {
-        let stored = try StoredFile.text("0.7.0/session.csv").split(separator: "\n")
+        let stored = try Self.rows(ofTable: "0.7.0/session.csv")
         let lines = MetricsTable(try Self.run().stretches).text.split(separator: "\n")
         let cells = { (line: Substring) in
             line.split(separator: ",", omittingEmptySubsequences: false)
@@ -85,7 +95,7 @@ import Testing
     func `The table of a session keeps its cells`(name: String) throws {
         let run = ClusterRun(
             try StoredFile.session(at: StoredFile.path("\(name).json")))
-        let stored = try StoredFile.text("\(name).csv").split(separator: "\n")
+        let stored = try Self.rows(ofTable: "\(name).csv")
         let lines = MetricsTable(run.stretches).text.split(separator: "\n")
         #expect(lines.count == stored.count)
         for (line, old) in zip(lines, stored) { #expect(line.hasPrefix(old)) }

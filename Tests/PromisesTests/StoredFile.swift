@@ -52,7 +52,4 @@ enum StoredFile {
         let options = try SessionOptions.parse(["--scenario", path])
         return try #require(try options.session(with: .parse([])))
     }
-
-    /// True if runs have the same events as in released versions, whatever their digests.
-    static var hasSameEvents: Bool { EngineVersion.current.hasSameEvents(as: EngineVersion(1)) }
 }

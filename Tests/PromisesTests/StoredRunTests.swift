@@ -34,12 +34,12 @@ import Testing
         let version = String(name.prefix(5))
         let engine = EngineVersion(version == "0.4.0" ? 1 : 2)
         #expect(run.origin == Provenance(version: version, engine: engine))
-        #expect(run.scenario.topology.rawValue == topology && run.scenario.seed == 7)
+        #expect(run.scenario.topology.name == topology && run.scenario.seed == 7)
         let hasMap = name.contains("map") || name.contains("memberlist")
         #expect((run.scenario.network.latencyMap != nil) == hasMap)
         #expect(run.outcome.digest.digestText == digest && run.outcome.isValid)
-        #expect(run.outcome[.messagesPerOperation] == messages)
-        #expect(run.outcome[.stable(share: 1)] == latency)
+        #expect(Metric.messagesPerOperation.value(in: run.outcome) == messages)
+        #expect(Metric.stableLatency(1).value(in: run.outcome) == latency)
         // The dashboard and races take its scenario.
         let path = try StoredFile.path(name)
         #expect(try StoredFile.session(at: path).scenario == run.scenario)
@@ -56,12 +56,11 @@ import Testing
 
     @Test(arguments: [
         "0.4.0/report.json", "0.4.0/report-map.json", "0.4.0/session.json", "0.4.0/trace.ndjson",
-        "0.4.0/sweep.ndjson", "0.5.0/report-hub.json", "0.5.0/report-plumtree.json",
+        "0.4.0/sweep.ndjson", "0.5.0/report-plumtree.json",
         "0.5.0/report-memberlist.json", "0.5.0/session.json", "0.5.0/trace.ndjson",
         "0.5.0/sweep.ndjson",
     ])
     func aRunIsTheSameAgain(name: String) throws {
-        guard StoredFile.hasSameEvents else { return }
         #expect(try Self.replay(StoredFile.path(name)).contains("as in the file"))
         // The digests of another engine say nothing.
         let words = try StoredFile.withOtherEngine(name, Self.replay)
@@ -78,15 +77,14 @@ import Testing
             "0.5.0/report-hub.json", "0.5.0/session.json", "0.5.0/trace.ndjson",
             "0.5.0/sweep.ndjson",
         ])
-    func aDifferenceIsBlamedOnTheOtherEngine(name: String) throws {
+    func aDifferenceIsBlamedOnTheOtherVersion(name: String) throws {
         let text = StoredFile.namingOtherEngine(in: try StoredFile.text(name))
             .replacing(/"(msgs-per-op|at-us)": ?/) { "\($0.output.0)9" }
         let failure = #expect(throws: InputFailure.self) {
             try StoredFile.withFile(text, Self.replay)
         }
         let words = try #require(failure).description
-        #expect(words.contains("it is from engine 1000, and engine"))
-        #expect(words.contains("version \(name.prefix(5)) repeats it exactly"))
+        #expect(words.contains("replay it with version \(name.prefix(5))"))
     }
 
     // MARK: Traces
@@ -123,7 +121,7 @@ import Testing
     @Test func aSweepIsReportedOnWhateverItsEngine() throws {
         let collection = try Self.report(StoredFile.path("0.4.0/sweep.ndjson"))
         let text = collection.report.text(columns: 100)
-        #expect(collection.runKeys.count == 8 && collection.mixedEnginesWarning == nil)
+        #expect(collection.runKeys.count == 8)
         #expect(text.contains("tree4") && text.contains("2 for each, from 42 to 43"))
         let other = try StoredFile.withOtherEngine("0.4.0/sweep.ndjson", Self.report)
         #expect(other.report.text(columns: 100) == text)
@@ -133,7 +131,6 @@ import Testing
             try RunCollection(reading: [$0, stored])
         }
         #expect(both.duplicateLineCount == 8 && both.runKeys.count == 8)
-        #expect(both.mixedEnginesWarning?.contains("engines 1 and 1000") ?? false)
         let changed = try StoredFile.text("0.4.0/sweep.ndjson").replacing(
             "\"1\":777}", with: "\"1\":778}")
         let failure = #expect(throws: InputFailure.self) {
@@ -155,7 +152,6 @@ import Testing
     @Test func aSweepIsContinuedWhereverItWasCutOff() throws {
         let text = try StoredFile.text("0.4.0/sweep.ndjson")
         #expect(try Self.continue(text).indices == Array(0..<8))
-        guard StoredFile.hasSameEvents else { return }
         let lines = text.split(separator: "\n").map { "\($0)\n" }
         let whole = lines[..<5].joined()
         for length in [0, 1, 11, 15, 20, 25, 40, 500, lines[5].count - 2] {
@@ -164,24 +160,10 @@ import Testing
         }
     }
 
-    @Test func theRunsOfTwoEnginesAreNotMixed() throws {
-        let text = StoredFile.namingOtherEngine(in: try StoredFile.text("0.4.0/sweep.ndjson"))
-        // Nothing is added to a whole sweep.
-        #expect(try Self.continue(text).indices == Array(0..<8))
-        let lines = text.split(separator: "\n")
-        let failure = #expect(throws: InputFailure.self) {
-            try Self.continue(lines[..<3].joined(separator: "\n") + "\n")
-        }
-        let words = try #require(failure).description
-        #expect(words.contains("line 1: it is from engine 1000, and engine"))
-        #expect(
-            words.contains("name another file, or continue with version 0.4.0; 'gossip-lab report"))
-    }
-
     @Test func aSweepOfMemberlistIsReported() throws {
         let collection = try Self.report(StoredFile.path("0.5.0/sweep.ndjson"))
         let text = collection.report.text(columns: 100)
-        #expect(collection.runKeys.count == 8 && collection.mixedEnginesWarning == nil)
+        #expect(collection.runKeys.count == 8)
         #expect(text.contains("memberlist") && text.contains("2 for each, from 42 to 43"))
     }
 

@@ -36,14 +36,13 @@ import Testing
     @Test func theSessionOpensAtItsEnd() throws {
         let session = try StoredFile.session(at: StoredFile.path("0.4.0/session.json"))
         Self.check(session)
-        #expect((session.replayWarning == nil) == StoredFile.hasSameEvents)
+        #expect(session.replayWarning == nil)
         let run = ClusterRun(session)
         Self.check(run.session)
         #expect(
             try SessionOptions.parse([]).fallbackSession(
                 for: session, replayDigest: run.session.digest)
                 == nil)
-        guard StoredFile.hasSameEvents else { return }
         #expect(run.session.entries == session.entries && run.session.end == session.end)
         let text = try StoredFile.text("0.4.0/session.json")
         let stored = try JSONValue(parsing: Array(text.utf8)[...])
@@ -67,16 +66,12 @@ import Testing
         #expect(session.end?.instant.microseconds == 1_261_939)
         #expect(session.scenario.network.latencyMap != nil)
         let run = ClusterRun(session)
-        guard StoredFile.hasSameEvents else { return }
         #expect(run.session.entries == session.entries && run.session.end == session.end)
     }
 
     @Test func aSessionOfAnotherEngineHasTheSameCommandsAtTheSameTimes() throws {
         let session = try StoredFile.withOtherEngine("0.4.0/session.json", StoredFile.session)
         Self.check(session)
-        #expect(
-            session.replayWarning == "this run is from engine 1000; with engine "
-                + "\(EngineVersion.current.number), details may differ")
         // Even a run with another digest is no error.
         #expect(try SessionOptions.parse([]).fallbackSession(for: session, replayDigest: 0) == nil)
         let run = ClusterRun(session)
@@ -91,7 +86,8 @@ import Testing
         #expect(throws: Never.self) { try GossipTUI.parse(Array(words.dropFirst())) }
         let index = try #require(words.firstIndex(of: "--do"))
         let options = try ScenarioOptions.parse(Array(words[1..<index]))
-        let repetition = try SessionOptions.parse(Array(words[index...]))
+        let repetition = try SessionOptions.parse(
+            ["--do", "version=0.15.0"] + words[(index + 1)...])
         let session = try #require(try repetition.session(with: options))
         #expect(session.scenario == Self.scenario)
         let times =
@@ -99,20 +95,19 @@ import Testing
                 session.end?.instant.microseconds ?? 0
             ]
         #expect(times == [0, 2_000_000, 3_150_000, 4_340_000])
-        #expect((session.replayWarning == nil) == StoredFile.hasSameEvents)
         let run = ClusterRun(session)
         #expect(run.scenario.topology == .line)
         #expect(run.scenario.broadcastProtocol.batching.interval == .milliseconds(20))
-        if StoredFile.hasSameEvents {
-            #expect(run.shortCommand() == words.map(\.shellQuoted).joined(separator: " "))
-        }
+        #expect(
+            run.session.arguments == ["--rate", "2", "--gossip-mode", "push"] + words.dropFirst())
     }
 
     @Test func theCommandLineOfPlumtreeRepeatsItsRun() throws {
         let words = try StoredFile.text("0.5.0/do.txt").shellWords()
         let index = try #require(words.firstIndex(of: "--do"))
         let options = try ScenarioOptions.parse(Array(words[1..<index]))
-        let repetition = try SessionOptions.parse(Array(words[index...]))
+        let repetition = try SessionOptions.parse(
+            ["--do", "version=0.15.0"] + words[(index + 1)...])
         let session = try #require(try repetition.session(with: options))
         let run = ClusterRun(session)
         #expect(run.scenario.topology == .line && run.scenario.seed == 7)
@@ -120,25 +115,14 @@ import Testing
         #expect(run.session.arguments?.last == words.last)
     }
 
-    @Test func theCommandLineOfAnotherEngineNamesIt() throws {
-        let commands = ["--do", "engine=1000 line@2 end@4.34"]
-        let session = try #require(
-            try SessionOptions.parse(commands).session(with: .parse([])))
-        #expect(session.engine == StoredFile.otherEngine && session.replayWarning != nil)
-        #expect(session.arguments == commands)
-        #expect(throws: (any Error).self) {
-            try SessionOptions.parse(["--do", "engine=x line@2"]).session(with: .parse([]))
-        }
-    }
-
     @Test(arguments: [
-        "0.6.0/session", "0.6.0/session-short", "0.6.0/session-membership", "0.6.0/session-switch",
+        "0.6.0/session", "0.6.0/session-short",
         "0.6.0/session-shared", "0.7.0/session", "0.7.0/session-graph", "0.7.0/session-membership",
         "0.7.0/session-epidemic", "0.8.0/session-gossipsub", "0.8.0/session-latencies",
         "0.8.0/session-switch", "0.9.0/session-acked", "0.9.0/session-batches",
         "0.9.0/session-partition", "0.10.0/session-clock", "0.10.0/session-hub",
-        "0.10.0/session-hub-legacy", "0.10.0/session-origin", "0.11.0/session-challenge",
-        "0.11.0/session-default-node", "0.11.0/session-old-model", "0.11.0/session-version",
+        "0.10.0/session-origin", "0.11.0/session-challenge",
+        "0.11.0/session-default-node", "0.11.0/session-version",
         "0.12.0/session-durable", "0.12.0/session-version", "0.13.0/session-control",
         "0.13.0/session-partition", "0.13.0/session-reset", "0.14.0/session-closed",
         "0.14.0/session-predecessor", "0.14.0/session-steady", "0.14.0/session-steady-off",
@@ -158,7 +142,7 @@ import Testing
         var scenario = Scenario.dashboardBase
         scenario.network.delivery = .ideal
         var history = RunHistory(scenario)
-        history.apply(LiveCommand.broadcast(at: NodeID(12)))
+        history.apply(ClusterCommand.broadcast(at: NodeID(12)))
         history.advance(to: .zero + .milliseconds(199))
         let count = history.run.moment.eventCount + 3
         history.advance(to: .init(instant: .zero + .milliseconds(200), eventCount: count))
@@ -169,24 +153,17 @@ import Testing
         #expect(Experiment(try session.scenarioWithCommandsAsScript()).run().eventCount > count)
     }
 
-    @Test(arguments: [("short", false), ("membership", true), ("switch", true)])
-    func aCommandLineNamesItsVersionIfNodesProbe(name: String, hasProbes: Bool) throws {
-        let session = try StoredFile.session(at: StoredFile.path("0.6.0/session-\(name).json"))
-        let commands = try #require(session.arguments?.last)
-        #expect(commands.hasPrefix("version=\(Release.version) ") == hasProbes)
-    }
-
     @Test func aConfigurationWithKeysIsRead() throws {
         let configuration = try Configuration(path: StoredFile.path("0.6.0/config.toml"))
         #expect(configuration.speed == .realTime && configuration.framesPerSecond == 20)
         let scenario = try configuration.scenario?.scenario(with: .parse([]))
-        #expect(scenario?.overlay.name == "chords" && scenario?.seed == 7)
+        #expect(scenario?.topology.name == "chords" && scenario?.seed == 7)
     }
 
     @Test func aConfigurationWithAGeneratorAndKeysForEditsIsRead() throws {
         let configuration = try Configuration(path: StoredFile.path("0.7.0/config.toml"))
         let scenario = try configuration.scenario?.scenario(with: .parse([]))
-        #expect(scenario?.overlay.name == "small-world:4:0.1" && scenario?.nodeCount == 16)
+        #expect(scenario?.topology.name == "small-world:4:0.1" && scenario?.nodeCount == 16)
         let actions: [Action] = [
             .cluster(.pickLinkEnd), .message(.alter(.drop)), .display(.histogram(nil)),
             .output(.saveTopology(nil)),
@@ -211,7 +188,7 @@ import Testing
     @Test func aConfigurationWithABatchClockIsRead() throws {
         let configuration = try Configuration(path: StoredFile.path("0.10.0/config.toml"))
         let scenario = try configuration.scenario?.scenario(with: .parse([]))
-        #expect(scenario?.overlay.name == "tree5")
+        #expect(scenario?.topology.name == "tree5")
         #expect(scenario?.broadcastProtocol.batchClock == AntiEntropy.Clock.synchronous)
     }
 

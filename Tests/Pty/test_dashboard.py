@@ -185,7 +185,7 @@ def test_a_storm_of_sizes_leaves_a_whole_screen(dashboard):
         session.press(chance.choice(["", "t", "f", "6", "P", "v", "?", ESCAPE]))
     session.press_escape()
     session.resize(120, 40)
-    session.press(":view everything" + ENTER)
+    session.press(":view statistics" + ENTER)
     session.wait_for("traffic")
     session.wait_for("╰")
     session.assert_quits()

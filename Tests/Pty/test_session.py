@@ -111,7 +111,7 @@ def test_the_terminal_keeps_a_command_that_repeats_the_session(dashboard):
         ("t", "topology heap"), ("p3", "partitioned: "), ("b", "broadcast at n12"),
         (":loss 0.1" + ENTER, "loss 0.1"), (" ", "‖"),
         (":export here.json" + ENTER, "wrote here.json"),
-        (":share" + ENTER, "gossip-tui --rest 250ms --gossip-mode none --do"),
+        (":share" + ENTER, "gossip-tui --rate 2 --rest 250ms --gossip-mode none --do"),
     ]:
         session.press(keys)
         session.wait_for(answer)
@@ -147,7 +147,7 @@ def test_a_script_that_starts_the_dashboard_is_in_the_command(dashboard):
     command, path = kept(session)
     # A running clock stops at a round time.
     assert re.fullmatch(
-        r"scripts/run --rest 250ms --gossip-mode none "
+        r"scripts/run --rate 2 --rest 250ms --gossip-mode none "
         r"--do 'origin=n0 heap@([\d.]{1,5}) broadcast n0@\1 end@[\d.]{1,5}'",
         command)
     # The picture has the command as well, and its characters are in the order of their looks.
@@ -211,13 +211,3 @@ def test_the_figures_of_both_clusters_of_a_race_are_exported(dashboard):
     session.wait_for("the session has grid only")
     contenders = [line.split(",")[0] for line in read("gossip-1.csv").splitlines()]
     assert contenders == ["contender", "grid", "heap"]
-
-
-def test_the_header_names_the_model_of_a_printed_line():
-    def header(commands):
-        return subprocess.run(
-            [DASHBOARD, "--print", "80x24", "--preset", "memberlist-lan", "--do", commands],
-            capture_output=True, text=True, timeout=PATIENCE, check=True).stdout.splitlines()[0]
-
-    assert "model of 0.6.0" in header("cut n4|*@5 end@12")
-    assert "0.6.0" not in header("engine=4 cut n4|*@5 end@12")

@@ -8,9 +8,9 @@ import Testing
     private static let exceptions = [
         "\(folder)/DisseminationRule+All.swift": "the list",
         "\(folder)/BroadcastProtocol+Factories.swift": "the public factories",
-        "Sources/Engine/Compatibility/": "the released interface",
+        "Sources/Engine/Library/": "the entry points of other programs",
         "Sources/Engine/Scenario/NamedScenario.swift": "the presets",
-        "Sources/Formats/Compatibility/": "the models of earlier releases",
+        "Sources/Formats/Migration/": "the defaults of earlier releases",
         "Sources/Formats/Settings/Setting+": "the settings",
         "Sources/GossipLab/Advise/": "advice on memberlist's configuration",
     ]

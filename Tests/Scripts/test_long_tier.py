@@ -9,7 +9,6 @@ import pytest
 
 TOOLS = ["asciinema", "cc", "chromium", "gdb", "pgrep", "shellcheck", "strip", "valgrind"]
 SCRIPTS = {
-    "check-api": "",
     "package": "echo archive.tar.gz",
     "test-programs": """echo "tested $(readlink "$GOSSIP_LAB") $ARCHIVE" >>calls
         for n in 7 8 9 1 2 3 4 5 6 10 11 12 13 14 15 16 17 18 19 20 21; do
@@ -53,7 +52,7 @@ def test_it_ends_with_its_steps_and_its_20_slowest_tests(checked):
     steps, tests = checked.run("scripts/test", "--long").split("\n\n")[-3:-1]
     assert [line.split("  ")[0] for line in steps.splitlines()] == [
         "steps:", "format", "linters", "optimized build", "long unit tests and statistics",
-        "interfaces of the libraries", "archive and wheel", "programs"]
+        "archive and wheel", "programs"]
     assert tests.splitlines()[1:] == [f"{n:5} s  test_{n}[a b]" for n in range(21, 1, -1)]
 
 

@@ -166,7 +166,7 @@ def test_a_build_names_all_missing_packages_in_one_command(machine, manager, pac
 
 
 @pytest.mark.parametrize("script", [
-    "run", "lab", "build-node", "test", "package", "install", "check-api", "pictures"])
+    "run", "lab", "build-node", "test", "package", "install", "pictures"])
 def test_a_swift_that_does_not_start_is_quoted(machine, script):
     machine.add("swift", "echo 'libncurses.so.6: cannot open' >&2; exit 127")
     said = machine.run(f"scripts/{script}", status=1, HOME=str(machine.folder))

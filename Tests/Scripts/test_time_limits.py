@@ -115,7 +115,7 @@ def test_one_bad_batch_fails_the_run(stand_in, batch, message):
 
 @pytest.mark.parametrize("script, number", [
     ("scripts/run", signal.SIGINT), ("scripts/run", signal.SIGTERM), ("scripts/lab", signal.SIGHUP),
-    ("scripts/package", signal.SIGTERM), ("scripts/check-api", signal.SIGINT),
+    ("scripts/package", signal.SIGTERM), ("scripts/install", signal.SIGINT),
     ("scripts/test", signal.SIGHUP), (".ci/run", signal.SIGTERM),
 ])
 def test_a_signal_ends_a_script_and_its_children(project, stand_in, alive, script, number):

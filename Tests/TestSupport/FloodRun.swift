@@ -1,24 +1,24 @@
-public import Engine
+package import Engine
 
 /// One broadcast in an otherwise idle cluster on an ideal network, run until no events are left.
-public struct FloodRun: Sendable {
+package struct FloodRun: Sendable {
     /// The time at which each node learned the value, in microseconds; nil for a node that never
     /// did.
-    public let learnedAt: [Int64?]
+    package let learnedAt: [Int64?]
     /// The measurements of the run.
-    public let measurements: Measurements
+    package let measurements: Measurements
 
     /// Creates a run with a broadcast at node `origin` of a cluster with `topology`.
-    public init(
-        _ topology: Topology, origin: Int, nodeCount: Int = 25, latency: LatencyModel,
-        dissemination: Dissemination = .flood, seed: UInt64 = 1
+    package init(
+        _ topology: ClusterTopology, origin: Int, nodeCount: Int = 25, latency: LatencyModel,
+        dissemination: DisseminationRule = .flood, seed: UInt64 = 1
     ) {
         var scenario = Scenario.idle
         scenario.nodeCount = nodeCount
         scenario.topology = topology
         scenario.network.delivery = .ideal
         scenario.network.latency = latency
-        scenario.broadcastProtocol.dissemination = dissemination
+        scenario.broadcastProtocol.rule = dissemination
         scenario.seed = seed
         var simulator = Simulator(scenario, sink: Both(nodeCount: nodeCount))
         simulator.apply(.broadcast(at: NodeID(origin)))
@@ -35,15 +35,15 @@ public struct FloodRun: Sendable {
 }
 
 /// A trace and the measurements of the same run.
-public struct Both: TraceSink {
-    public private(set) var trace = RecordedTrace()
-    public private(set) var measurements: Measurements
+package struct Both: TraceSink {
+    package private(set) var trace = RecordedTrace()
+    package private(set) var measurements: Measurements
 
-    public init(nodeCount: Int) {
+    package init(nodeCount: Int) {
         measurements = Measurements(nodeCount: nodeCount)
     }
 
-    public mutating func record(_ event: TraceEvent, at instant: Instant) {
+    package mutating func record(_ event: TraceEvent, at instant: Instant) {
         trace.record(event, at: instant)
         measurements.record(event, at: instant)
     }
@@ -51,7 +51,7 @@ public struct Both: TraceSink {
 
 extension Scenario {
     /// The default cluster without clients and without a time limit.
-    public static var idle: Scenario {
+    package static var idle: Scenario {
         var scenario = Scenario()
         scenario.workload.rate = 0
         scenario.workload.timeLimit = nil
@@ -60,15 +60,15 @@ extension Scenario {
 }
 
 /// A sink that keeps nothing.
-public struct NoTrace: TraceSink {
-    public init() {}
+package struct NoTrace: TraceSink {
+    package init() {}
 
-    public mutating func record(_ event: TraceEvent, at instant: Instant) {}
+    package mutating func record(_ event: TraceEvent, at instant: Instant) {}
 }
 
 extension Simulator {
     /// Runs to the end. The workload must have a time limit.
-    public mutating func runToEnd() {
+    package mutating func runToEnd() {
         precondition(scenario.workload.timeLimit != nil, "a run without a time limit has no end")
         run(until: .distantFuture)
     }

@@ -151,18 +151,18 @@ extension ClusterPane {
 
     /// Lets the lines take routes that suit the topology's shape.
     private func describeTopology(in input: inout LinkPlan.Input, for layout: ClusterLayout) {
-        let overlay = snapshot.drawnOverlay
-        let unedited = overlay.base
+        let topology = snapshot.drawnTopology
+        let unedited = topology.base
         if case .tree(let arity) = unedited.outline {
             input.arity = arity
             if !layout.isGrouped {
                 let nodeCount = layout.positions.count
-                input.placesInTree = placesInTree(of: overlay, nodeCount: nodeCount)
+                input.placesInTree = placesInTree(of: topology, nodeCount: nodeCount)
             }
         }
         input.isHeap = unedited.hasLinksOutsideTree
         input.isSerpentine = unedited.outline == .line
-        input.addedArcs = overlay.addedArcs
+        input.addedArcs = topology.addedArcs
     }
 
     /// Returns each node's place in the tree, counted level by level; empty if the nodes' own
@@ -170,14 +170,14 @@ extension ClusterPane {
     ///
     /// Removing a node renumbers the later nodes, but each keeps its place, which is its original
     /// index. Without node 1 of four, the others have the indices 0, 1, 2 and the places 0, 2, 3.
-    private func placesInTree(of overlay: Overlay, nodeCount: Int) -> [Int] {
+    private func placesInTree(of topology: ClusterTopology, nodeCount: Int) -> [Int] {
         // A topology from which a node was removed has a required size. Without one, no node has
         // been renumbered.
-        guard let requiredNodeCount = overlay.requiredNodeCount else { return [] }
+        guard let requiredNodeCount = topology.requiredNodeCount else { return [] }
         // A cluster of real processes may have another size than its topology.
         guard nodeCount == requiredNodeCount else { return [] }
 
-        return (0..<nodeCount).map { overlay.editNumber(of: NodeID($0)) }
+        return (0..<nodeCount).map { topology.editNumber(of: NodeID($0)) }
     }
 
     // MARK: Finding

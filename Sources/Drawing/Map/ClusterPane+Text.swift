@@ -169,7 +169,7 @@ extension ClusterPane {
     /// messages than there are links; empty if it has used all. O(n).
     package var remarksOnUnusedLinks: [String] {
         let isPlainFlood = snapshot.scenario.broadcastProtocol.rule.floods && !hasRealNodes
-        guard isPlainFlood, !snapshot.overlay.isUndirected, hasFloodEnded, let followedValue
+        guard isPlainFlood, !snapshot.topology.isUndirected, hasFloodEnded, let followedValue
         else { return [] }
 
         let count = followedValue.sources.indices.count { index in

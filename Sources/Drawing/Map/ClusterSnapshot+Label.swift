@@ -18,8 +18,8 @@ extension ClusterSnapshot {
     /// Returns the label that the graph's file gives `node`, if another node has the same label.
     private func sharedLabel(of node: NodeID) -> String? {
         // `labels` belongs to the graph as it was read, before the user added or removed any node.
-        let labels = overlay.base.givenGraph?.graph.labels ?? []
-        let originalIndex = overlay.editNumber(of: node)
+        let labels = topology.base.givenGraph?.graph.labels ?? []
+        let originalIndex = topology.editNumber(of: node)
         guard labels.indices.contains(originalIndex), let label = labels[originalIndex] else {
             return nil
         }

@@ -2,19 +2,19 @@ package import Engine
 
 /// The links that the map draws for a snapshot.
 ///
-/// The snapshot's `overlay` is a topology, usually the one that the user has set, and `neighbors`
+/// The snapshot's `topology` is a topology, usually the one that the user has set, and `neighbors`
 /// has its adjacency lists. But a protocol may send values over other links, and may *report* those
 /// in its `protocolState`.
 ///
 /// If the links that a protocol file uses form a known topology, such as a ring, that
-/// `observedOverlay` replaces the user's in `overlay`.
+/// `observedTopology` replaces the user's in `topology`.
 extension ClusterSnapshot {
     // MARK: The links on the map
 
-    package var drawnOverlay: Overlay { isDrawnAroundHub ? .star : overlay }
+    package var drawnTopology: ClusterTopology { isDrawnAroundHub ? .star : topology }
 
     /// The adjacency lists of the links on the map: those that the protocol reports, or else those
-    /// of `overlay`.
+    /// of `topology`.
     var mapLinks: [[NodeID]] { protocolState.links ?? neighbors }
 
     /// True if the protocol has named a node, such as its hub, around which to draw a star.
@@ -24,22 +24,22 @@ extension ClusterSnapshot {
     /// example.
     package var showsLinks: Bool { isDrawnAroundHub || valuesFollowKnownLinks }
 
-    /// True if values follow the links of `overlay`, or those that a protocol file reports.
+    /// True if values follow the links of `topology`, or those that a protocol file reports.
     private var valuesFollowKnownLinks: Bool {
         switch scenario.broadcastProtocol.routing {
         case .scenarioTopology:
-            // A built-in protocol such as flood keeps to `overlay`, but a file need not.
+            // A built-in protocol such as flood keeps to `topology`, but a file need not.
             return runsProtocolFile ? areLinksOfFileKnown : true
         case .fixedTopology(let protocolsTopology):
             // For example, `hub` sends over a star, even if the user has set a grid.
-            return overlay == protocolsTopology
+            return topology == protocolsTopology
         case .random:
             return false
         }
     }
 
-    /// True if values follow neither the links of `overlay` nor any that a protocol file reports.
-    package var valuesIgnoreOverlayLinks: Bool { !valuesFollowKnownLinks }
+    /// True if values follow neither the links of `topology` nor any that a protocol file reports.
+    package var valuesIgnoreTopology: Bool { !valuesFollowKnownLinks }
 
     // MARK: Protocol files
 
@@ -52,13 +52,13 @@ extension ClusterSnapshot {
     /// True if the map can tell which links the protocol file uses.
     private var areLinksOfFileKnown: Bool {
         let readsItsNeighbors = !ignoresTopology
-        let linksFormKnownTopology = observedOverlay != nil
+        let linksFormKnownTopology = observedTopology != nil
         return readsItsNeighbors || protocolFileReportsLinks || linksFormKnownTopology
     }
 
     /// True if a protocol file reports links that do not form any known topology. The map then
     /// expects them to change at any time.
-    package var hasVolatileLinks: Bool { protocolFileReportsLinks && observedOverlay == nil }
+    package var hasVolatileLinks: Bool { protocolFileReportsLinks && observedTopology == nil }
 
     /// Returns true if a protocol file reports its links and `node` is down, so that any reported
     /// link to that node is dead.
@@ -70,7 +70,7 @@ extension ClusterSnapshot {
 
     /// True if the topology is a complete graph so large that `neighbors` has only empty lists.
     package var hasImplicitLinks: Bool {
-        overlay.isImplicitCompleteGraph(nodeCount: neighbors.count)
+        topology.isImplicitCompleteGraph(nodeCount: neighbors.count)
     }
 
     /// True if setting another topology cannot change how values spread. Values may still follow
@@ -86,11 +86,11 @@ extension ClusterSnapshot {
     /// True if values follow the links of a tree, which may be the `heap`, and the user has neither
     /// added nor removed nodes.
     var isTreeTopology: Bool {
-        let overlay = drawnOverlay
-        guard case .tree = overlay.base.outline, showsLinks else { return false }
+        let topology = drawnTopology
+        guard case .tree = topology.base.outline, showsLinks else { return false }
 
         // If the user has added or removed nodes, `baseNodeCount` is the size before that.
-        return (overlay.baseNodeCount ?? neighbors.count) == neighbors.count
+        return (topology.baseNodeCount ?? neighbors.count) == neighbors.count
     }
 
     /// True if values are broadcast over a large tree, and there is no latency map.

@@ -85,7 +85,7 @@ extension ClusterSnapshot {
 
     /// True if a value can travel only over the links that are listed in `neighbors`.
     private var valuesPassOnlyBetweenNeighbors: Bool {
-        if valuesIgnoreOverlayLinks { return false }
+        if valuesIgnoreTopology { return false }
         if hasImplicitLinks { return false }
 
         // Losses may be repaired by anti-entropy, or by a repair that is built into the protocol.

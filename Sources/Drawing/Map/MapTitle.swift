@@ -70,7 +70,7 @@ struct MapTitle {
         guard broadcast.routing == .random, broadcast.canGossipWithNeighbors else { return [] }
 
         // The grid is the default. In the complete graph, `total`, all peers are neighbours anyway.
-        let needsHint = pane.snapshot.overlay != .grid && pane.snapshot.overlay != .total
+        let needsHint = pane.snapshot.topology != .grid && pane.snapshot.topology != .total
         guard needsHint else { return [] }
         return [
             "cluster ── the topology has no effect without :gossip-peers neighbors",
@@ -106,7 +106,7 @@ struct MapTitle {
 
     /// The number of nodes and, if values follow links, of links: `25 nodes, 40 links`.
     var sizePhrase: String {
-        if pane.snapshot.valuesIgnoreOverlayLinks { return nodesPhrase }
+        if pane.snapshot.valuesIgnoreTopology { return nodesPhrase }
 
         // Each choice of a link counts, so two nodes that choose each other have two "peer links".
         if pane.snapshot.protocolFileReportsLinks {
@@ -127,7 +127,7 @@ struct MapTitle {
         }
 
         let links: String
-        if pane.snapshot.overlay.isUndirected {
+        if pane.snapshot.topology.isUndirected {
             links = (arcs / 2).groupedWithNoun("link")
         } else {
             // As in the metric `links`, self-loops do not count.
@@ -139,7 +139,7 @@ struct MapTitle {
     /// The size with the self-loops, longest first; empty if there are none. They carry messages,
     /// which would otherwise seem to outnumber the links.
     private var sizePhrasesWithSelfLoops: [String] {
-        guard !pane.snapshot.overlay.isUndirected, !pane.snapshot.valuesIgnoreOverlayLinks,
+        guard !pane.snapshot.topology.isUndirected, !pane.snapshot.valuesIgnoreTopology,
             !pane.snapshot.protocolFileReportsLinks, !pane.hasObservedLinks
         else { return [] }
         let count = selfLoopCount

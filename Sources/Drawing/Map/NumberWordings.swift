@@ -106,7 +106,7 @@ struct NumberWordings {
             dot + largest + .label(" messages"),
         ]
 
-        let hasHeadings = pane.snapshot.showsLinks && pane.snapshot.overlay.isUndirected
+        let hasHeadings = pane.snapshot.showsLinks && pane.snapshot.topology.isUndirected
         if hasHeadings {
             let heading = StyledText.sign(signs.smallRightArrow, .label) + .label(" direction")
             wordings.insert(.joining([wordings[0], heading]), at: 0)

@@ -61,7 +61,7 @@ extension Scenario {
     /// With slow senders, which have a bandwidth limit or a validation time, each surplus hop adds
     /// much time. The guess is then trusted only for a regular shape, such as a grid or a ring.
     private var trustsGuessFromTopology: Bool {
-        let hasRegularShape = overlay.outline != .free
+        let hasRegularShape = topology.outline != .free
         return !hasSlowSenders || hasRegularShape
     }
 
@@ -71,11 +71,11 @@ extension Scenario {
     /// For 100 nodes, a star gets at most 3 hops, and a grid 10. A line also gets only 10, so a
     /// caller must pass `knownHops` to allow for its whole length.
     private var hopsGuessedFromTopology: Int {
-        var topology = overlay
+        var topology = self.topology
         if case .fixedTopology(let own) = broadcastProtocol.routing { topology = own }
 
         // The way from the middle of a grid to a corner is about as long as one side.
-        let gridHops = Overlay.gridSide(nodeCount: nodeCount)
+        let gridHops = ClusterTopology.gridSide(nodeCount: nodeCount)
         if topology == .grid { return gridHops }
         // A guess of at most `leastHopCount` has no effect, so skip the search for the diameter.
         if gridHops <= Self.leastHopCount { return gridHops }
@@ -87,14 +87,14 @@ extension Scenario {
     }
 
     /// Returns an estimate of the diameter, which is cached; nil if the graph is not connected.
-    func roughDiameter(of topology: Overlay) -> Int? {
-        Self.diameters.value(for: DiameterKey(overlay: topology, nodeCount: nodeCount)) {
+    func roughDiameter(of topology: ClusterTopology) -> Int? {
+        Self.diameters.value(for: DiameterKey(topology: topology, nodeCount: nodeCount)) {
             topology.graph(nodeCount: nodeCount).diameterSampledFromOneNode
         }
     }
 
     private struct DiameterKey: Equatable {
-        let overlay: Overlay
+        let topology: ClusterTopology
         let nodeCount: Int
     }
 

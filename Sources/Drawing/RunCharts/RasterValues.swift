@@ -24,7 +24,7 @@ struct RasterValues {
 
         // On a ring or a line, a typical value travels three quarters of the diameter.
         let isWorthSearching = snapshot.showsLinks && scenario.nodeCount <= maxSearchedNodeCount
-        let diameter = isWorthSearching ? scenario.roughDiameter(of: snapshot.drawnOverlay) : nil
+        let diameter = isWorthSearching ? scenario.roughDiameter(of: snapshot.drawnTopology) : nil
         let hops = (diameter ?? 0) * 3 / 4
         let time = max(
             scenario.expectedPropagationTime(knownHops: hops),

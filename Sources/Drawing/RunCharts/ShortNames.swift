@@ -19,7 +19,7 @@ struct ShortNames: Sendable {
     private struct Key: Equatable {
         let names: NodeNames
         /// The topology, whose graph file may give the nodes labels.
-        let overlay: Overlay
+        let topology: ClusterTopology
         let nodeCount: Int
     }
 
@@ -34,7 +34,7 @@ struct ShortNames: Sendable {
         let nodeCount = snapshot.nodeStates.count
         guard (1...maxNodeCount).contains(nodeCount) else { return nil }
 
-        let key = Key(names: snapshot.names, overlay: snapshot.overlay, nodeCount: nodeCount)
+        let key = Key(names: snapshot.names, topology: snapshot.topology, nodeCount: nodeCount)
         return cache.value(for: key) {
             ShortNames((0..<nodeCount).map { wholeName(of: NodeID($0), in: snapshot) })
         }

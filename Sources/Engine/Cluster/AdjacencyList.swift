@@ -29,15 +29,15 @@ struct AdjacencyList: Sendable {
     /// Creates a list without nodes, for use where no links are needed or known yet.
     init() {}
 
-    init(_ overlay: Overlay, nodeCount: Int) {
-        if overlay.isImplicitCompleteGraph(nodeCount: nodeCount) {
+    init(_ topology: ClusterTopology, nodeCount: Int) {
+        if topology.isImplicitCompleteGraph(nodeCount: nodeCount) {
             // A complete graph that is too large to store link by link.
             self.init(completeGraphOf: nodeCount)
-        } else if let topology = overlay.uneditedBuiltIn {
+        } else if let builtIn = topology.uneditedBuiltIn {
             // A built-in topology yields one list at a time, without building the whole graph.
-            self.init(nodeCount: nodeCount) { topology.neighbors(of: $0, nodeCount: nodeCount) }
+            self.init(nodeCount: nodeCount) { builtIn.neighbors(of: $0, nodeCount: nodeCount) }
         } else {
-            self.init(overlay.neighbors(nodeCount: nodeCount))
+            self.init(topology.neighbors(nodeCount: nodeCount))
         }
     }
 

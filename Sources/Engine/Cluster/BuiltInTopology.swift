@@ -1,12 +1,12 @@
 /// A topology whose links follow from the index of a node and the size of the cluster.
 ///
-/// The rest of the program knows a topology as an `Overlay`, which wraps this type. To add a
-/// topology, define it below and list it in `Overlay.all`. The option `--topology`, the menu and
-/// the drawing follow from that definition.
+/// The rest of the program knows a topology as a `ClusterTopology`, which wraps this type. To add
+/// a topology, define it below and list it in `ClusterTopology.all`. The option `--topology`, the
+/// menu and the drawing follow from that definition.
 struct BuiltInTopology: Hashable, Sendable {
     let name: String
     /// The layout in which the nodes are drawn.
-    let outline: Overlay.Outline
+    let outline: ClusterTopology.Outline
     let isUndirected: Bool
     /// The possible sizes of a cluster.
     let nodeCounts: ClosedRange<Int>
@@ -25,7 +25,7 @@ struct BuiltInTopology: Hashable, Sendable {
     }
 }
 
-extension Overlay {
+extension ClusterTopology {
     /// Creates a built-in topology. `neighbors` returns the indices of the nodes that a node sends
     /// to, in sending order. Indices outside the cluster are ignored.
     private convenience init(
@@ -40,12 +40,12 @@ extension Overlay {
     }
 
     /// The built-in topologies, in menu order.
-    package static let all = [grid, line, total, tree2, tree3, tree4, ring, star, heap, chords]
+    public static let all = [grid, line, total, tree2, tree3, tree4, ring, star, heap, chords]
 
     // MARK: Definitions
 
     /// Rows of ceil(sqrt n) nodes, with up to four neighbours each; the last row may be shorter.
-    package static let grid = Overlay("grid", drawnAs: .square) { index, nodeCount in
+    public static let grid = ClusterTopology("grid", drawnAs: .square) { index, nodeCount in
         let side = gridSide(nodeCount: nodeCount)
         let column = index % side
         let left = column > 0 ? [index - 1] : []
@@ -56,21 +56,24 @@ extension Overlay {
     }
 
     /// Each node is linked to the previous and the next one.
-    package static let line = Overlay("line", drawnAs: .line) { index, _ in [index - 1, index + 1] }
+    public static let line = ClusterTopology("line", drawnAs: .line) { index, _ in
+        [index - 1, index + 1]
+    }
 
     /// Each node is linked to every other. The size is limited because flooding a value over all
     /// links takes about n² messages.
-    package static let total = Overlay("total", drawnAs: .circle, nodeCounts: 1...1_000) {
+    public static let total = ClusterTopology("total", drawnAs: .circle, nodeCounts: 1...1_000) {
         index, nodeCount in (0..<nodeCount).filter { $0 != index }
     }
 
-    package static let tree2 = tree(arity: 2)
-    package static let tree3 = tree(arity: 3)
-    package static let tree4 = tree(arity: 4)
+    public static let tree2 = tree(arity: 2)
+    public static let tree3 = tree(arity: 3)
+    public static let tree4 = tree(arity: 4)
 
     /// Returns a tree with `arity` children per node, numbered level by level from the root `n0`.
-    static func tree(arity: Int) -> Overlay {
-        Overlay("tree\(arity)", drawnAs: arity == 1 ? .line : .tree(arity)) { index, nodeCount in
+    static func tree(arity: Int) -> ClusterTopology {
+        ClusterTopology("tree\(arity)", drawnAs: arity == 1 ? .line : .tree(arity)) {
+            index, nodeCount in
             let parent = index == 0 ? [] : [(index - 1) / arity]
             let firstChild = arity * index + 1
             let children = (firstChild..<(firstChild + arity)).clamped(to: 0..<nodeCount)
@@ -79,12 +82,12 @@ extension Overlay {
     }
 
     /// A line whose ends are linked.
-    package static let ring = Overlay("ring", drawnAs: .circle, nodeCounts: 2...Int.max) {
+    public static let ring = ClusterTopology("ring", drawnAs: .circle, nodeCounts: 2...Int.max) {
         index, nodeCount in neighborsOnCircle(of: index, distances: [1], nodeCount: nodeCount)
     }
 
     /// `n0` is linked to every other node.
-    package static let star = Overlay("star", drawnAs: .star, nodeCounts: 2...Int.max) {
+    public static let star = ClusterTopology("star", drawnAs: .star, nodeCounts: 2...Int.max) {
         index, nodeCount in index == 0 ? Array(1..<max(1, nodeCount)) : [0]
     }
 
@@ -97,7 +100,7 @@ extension Overlay {
     ///
     /// It is a generalised de Bruijn graph with 2n arcs. The modulus makes nodes n-1 and n-2
     /// neighbours of themselves.
-    package static let heap = Overlay("heap", drawnAs: .tree(2), isUndirected: false) {
+    public static let heap = ClusterTopology("heap", drawnAs: .tree(2), isUndirected: false) {
         index, nodeCount in [(2 * index + 1) % nodeCount, (2 * index + 2) % nodeCount]
     }
 
@@ -107,7 +110,8 @@ extension Overlay {
     /// The diameter is k, the minimum for a circulant graph of degree four (Boesch and Wang,
     /// "Reliable circulant networks with minimum transmission delay", 1985). With 25 nodes, a value
     /// needs 3 hops from any origin.
-    package static let chords = Overlay("chords", drawnAs: .circle, nodeCounts: 2...Int.max) {
+    public static let chords = ClusterTopology("chords", drawnAs: .circle, nodeCounts: 2...Int.max)
+    {
         index, nodeCount in
         var k = 1
         while 2 * k * k + 2 * k + 1 < nodeCount { k += 1 }

@@ -5,7 +5,7 @@
 ///
 /// Services, such as Maelstrom's key-value store `lin-kv`, have names too. They are numbered after
 /// the nodes.
-public struct NodeNames: Hashable, Sendable {
+package struct NodeNames: Hashable, Sendable {
     /// The names of all nodes, followed by the names of the services; empty if nodes are called
     /// `n0`, `n1` ….
     private let given: [String]
@@ -17,22 +17,22 @@ public struct NodeNames: Hashable, Sendable {
     package var groups: NamedGroups?
 
     /// Creates names; by default nodes are called `n0`, `n1` …. Services come after the nodes.
-    public init(_ names: [String] = [], services: [String] = []) {
+    package init(_ names: [String] = [], services: [String] = []) {
         given = names + services
         nodeCount = names.count
     }
 
     /// The names of the nodes; empty if they are called `n0`, `n1` ….
-    public var list: [String] { Array(given.prefix(nodeCount)) }
+    package var list: [String] { Array(given.prefix(nodeCount)) }
 
     /// Returns the name of a node or a service.
-    public subscript(node: NodeID) -> String {
+    package subscript(node: NodeID) -> String {
         given.indices.contains(node.index) ? given[node.index] : node.description
     }
 
     /// Returns `text` with the default names `n0`, `n1` … replaced by the names of the nodes and
     /// groups.
-    public func naming(_ text: String) -> String {
+    package func naming(_ text: String) -> String {
         // Groups come first, because they are recognized by the default names of their nodes.
         let text = groups?.replacingNodeListsWithNames(in: text) ?? text
         guard !given.isEmpty else { return text }

@@ -1,5 +1,5 @@
 /// The state of a node.
-public enum NodeState: UInt8, Hashable, Sendable {
+package enum NodeState: UInt8, Hashable, Sendable {
     /// The node sends and receives messages.
     case running
     /// The node does nothing, but keeps its values. Messages wait for it.

@@ -1,4 +1,4 @@
-/// A change to the links or nodes of a topology. An `Overlay` keeps a list of them, and
+/// A change to the links or nodes of a topology. A `ClusterTopology` keeps a list of them, and
 /// `TopologyGraph.apply` carries them out.
 ///
 /// An edit names nodes by their *edit numbers*: their numbers in the unedited topology, with added

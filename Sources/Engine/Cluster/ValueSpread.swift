@@ -1,22 +1,22 @@
 /// The nodes that hold one broadcast value, and where and when it entered the cluster.
-public struct ValueSpread: Hashable, Sendable {
+package struct ValueSpread: Hashable, Sendable {
     /// The value.
-    public var value: ValueID
+    package var value: ValueID
     /// The node that accepted it from a client.
-    public var origin: NodeID
+    package var origin: NodeID
     /// The time of acceptance.
-    public var acceptedAt: Instant
+    package var acceptedAt: Instant
     /// The nodes that hold it.
-    public var holders: NodeSet
+    package var holders: NodeSet
     /// The number of nodes that hold it.
-    public var holderCount: Int
+    package var holderCount: Int
     /// The holders that are only presumed to have the value. The state of a real node is hidden:
     /// its messages suggest that it has the value, but no reply to a `read` request has confirmed
     /// that yet. Always empty for simulated nodes.
-    public var presumedHolders = NodeSet()
+    package var presumedHolders = NodeSet()
 
     /// Creates the spread of `value`, accepted by `origin`.
-    public init(value: ValueID, origin: NodeID, acceptedAt: Instant, holders: NodeSet) {
+    package init(value: ValueID, origin: NodeID, acceptedAt: Instant, holders: NodeSet) {
         self.init(
             value: value, origin: origin, acceptedAt: acceptedAt, holders: holders,
             holderCount: holders.count)

@@ -3,41 +3,41 @@
 /// The dashboard draws from snapshots, which look the same for a simulated cluster and for real
 /// nodes. The initializer takes the basic facts; the cluster then sets the other properties that
 /// apply to it.
-public struct ClusterSnapshot: Hashable, Sendable {
+package struct ClusterSnapshot: Hashable, Sendable {
     /// The simulated time of the snapshot.
-    public var now: Instant
+    package var now: Instant
     /// The phase of the run.
-    public var phase: RunPhase
+    package var phase: RunPhase
     /// The scenario, with the current topology, protocol, network, rate and nemesis.
-    public var scenario: Scenario
+    package var scenario: Scenario
     /// Entry i holds the nodes that node i sends to.
-    public var neighbors: [[NodeID]]
-    public var blockedLinks: BlockedLinks
+    package var neighbors: [[NodeID]]
+    package var blockedLinks: BlockedLinks
     /// Entry i is the side of the partition that node i is on; all zeros without a partition.
-    public var sides: [Int]
+    package var sides: [Int]
     /// Entry i is the state of node i: running, paused or down.
-    public var nodeStates: [NodeState]
+    package var nodeStates: [NodeState]
     /// The live nodes that miss a value: a fault has kept it from them, or it has stopped spreading
     /// or waits for a repair. Once the run has finished, any value that they lack counts.
-    public var outdatedNodes: NodeSet
+    package var outdatedNodes: NodeSet
     /// The active faults, in the order in which they began. A fault that strikes random nodes names
     /// the nodes that were chosen.
-    public var faults: [Fault]
+    package var faults: [Fault]
     /// True if `ClusterCommand.heal` would end a fault. That command does not end every link fault.
-    public var isHealable: Bool
+    package var isHealable: Bool
     /// True if a command, and not a schedule or the nemesis, began one of the active faults. It is
     /// set only for a simulated cluster.
     package var hasFaultByCommand = false
     /// The number of values broadcast since the start.
-    public var valueCount: Int
+    package var valueCount: Int
     /// The spread of the newest accepted values, oldest first.
-    public var recentValues: [ValueSpread]
+    package var recentValues: [ValueSpread]
     /// The messages in flight between nodes, soonest arrival first. If there are more than
     /// `mostMessages`, only about that many are listed: for a simulated cluster a sample, evenly
     /// spaced by message number, and for real nodes the oldest.
-    public var messages: [InFlightMessage]
+    package var messages: [InFlightMessage]
     /// The number of messages in flight that are not in `messages`.
-    public var omittedMessageCount: Int
+    package var omittedMessageCount: Int
     /// The statistics since topology, protocol, network or rate last changed.
     package var statistics: RunFigures
     /// The reasons why live nodes lack values; set by `setValueStates(_:)`.
@@ -45,25 +45,25 @@ public struct ClusterSnapshot: Hashable, Sendable {
     /// The kinds of changes and faults that have occurred so far.
     package var disturbances = Disturbances()
     /// The names of the nodes.
-    public var names = NodeNames()
+    package var names = NodeNames()
     /// The topology that real nodes or a protocol file use in place of the topology that they were
     /// given; nil if there is none, or if it is not recognized.
-    package var observedOverlay: Overlay?
+    package var observedTopology: ClusterTopology?
     /// True if real nodes have sent messages over links that their topology does not have, or if a
     /// protocol file never reads its neighbours.
     package var ignoresTopology = false
     /// The spread of a value that the user follows, and that is too old for `recentValues`.
     package var followedOlderValue: ValueSpread?
     /// The latest messages that have arrived at real nodes, from about a quarter of a second.
-    public var arrivedMessages: [InFlightMessage] = []
+    package var arrivedMessages: [InFlightMessage] = []
     /// The services that real nodes have called, such as the key-value store `lin-kv`.
-    public var services: [UsedService] = []
+    package var services: [UsedService] = []
     /// Messages between real nodes and services, in flight or arrived a moment ago.
-    public var serviceMessages: [InFlightMessage] = []
+    package var serviceMessages: [InFlightMessage] = []
     /// The answers of real nodes to their clients, for a workload that spreads no values, such as a
     /// counter. Nil for a simulated cluster, and also for real nodes that spread values, such as
     /// broadcast nodes.
-    public var answers: NodeAnswers?
+    package var answers: NodeAnswers?
     /// True if the workload spreads values from node to node, as the broadcast workload does.
     package var hasSpreadingWorkload: Bool { answers == nil }
     /// True if real nodes have passed on a *hidden* value: one that cannot be recognized in their
@@ -87,14 +87,14 @@ public struct ClusterSnapshot: Hashable, Sendable {
 
     package var protocolMetrics: ProtocolMetricValues { protocolState.metrics }
 
-    package var overlay: Overlay { observedOverlay ?? scenario.overlay }
+    package var topology: ClusterTopology { observedTopology ?? scenario.topology }
 
     /// The approximate maximum number of messages in a snapshot. More could not be distinguished on
     /// screen, and would take time.
-    public static let mostMessages = 50_000
+    package static let mostMessages = 50_000
 
     /// Creates a snapshot. By default every node runs and no fault is active.
-    public init(
+    package init(
         now: Instant, phase: RunPhase, scenario: Scenario, neighbors: [[NodeID]],
         blockedLinks: BlockedLinks = .none, sides: [Int], valueCount: Int,
         recentValues: [ValueSpread] = [], messages: [InFlightMessage] = [],

@@ -7,7 +7,7 @@ extension Measurements {
     }
 
     /// Records an event that may begin or end a fault. Call it before the ledger has the event.
-    mutating func recordInEpisode(_ event: RunEvent, at instant: Instant) {
+    mutating func recordInEpisode(_ event: TraceEvent, at instant: Instant) {
         switch event {
         case .cut, .impaired, .nodes: updateFaults(at: instant) { $0.record(event, at: instant) }
         default: break

@@ -3,7 +3,7 @@ extension Measurements {
     /// Passes a change of settings, a dropped message or a fault to the log; crashes do not come
     /// this way. Call it after the ledger and the periods have recorded the event.
     @inline(never)
-    mutating func passToLateDeliveryLog(_ event: RunEvent, at instant: Instant) {
+    mutating func passToLateDeliveryLog(_ event: TraceEvent, at instant: Instant) {
         switch event {
         case .changed(let change):
             // The log keeps how long values usually take. That no longer holds in a new period,

@@ -17,7 +17,7 @@
 /// for a *watched* run such as the dashboard's. `Measurements+Statistics.swift` only reads.
 public struct Measurements: Sendable {
     /// The values that each node holds, and the time that each value took to spread.
-    public private(set) var ledger: SpreadLedger
+    package private(set) var ledger: SpreadLedger
     /// The counts of messages and operations since the start.
     public private(set) var traffic = TrafficCounts()
 
@@ -66,7 +66,7 @@ public struct Measurements: Sendable {
     // MARK: Events
 
     @inline(__always)
-    package mutating func fold(_ event: RunEvent, at instant: Instant) {
+    package mutating func fold(_ event: TraceEvent, at instant: Instant) {
         switch event {
         case .sent(let message):
             countSent(
@@ -294,7 +294,7 @@ public struct Measurements: Sendable {
     // MARK: Faults, changes and clients
 
     /// Records any event other than `sent`, `delivered` and `learned`.
-    private mutating func recordRare(_ event: RunEvent, at instant: Instant) {
+    private mutating func recordRare(_ event: TraceEvent, at instant: Instant) {
         if case .nodes(let nodes, .killed) = event {
             // `crash` updates all the parts itself, including `disturbances` and `faults`.
             crash(nodes, at: instant)
@@ -311,7 +311,7 @@ public struct Measurements: Sendable {
     }
 
     @inline(__always)
-    private mutating func passToFaultLog(_ event: RunEvent, at instant: Instant) {
+    private mutating func passToFaultLog(_ event: TraceEvent, at instant: Instant) {
         switch event {
         case .invoked, .completed:
             break
@@ -326,7 +326,7 @@ public struct Measurements: Sendable {
     }
 
     @inline(__always)
-    private mutating func apply(_ event: RunEvent, at instant: Instant) {
+    private mutating func apply(_ event: TraceEvent, at instant: Instant) {
         switch event {
         case .sent, .delivered, .learned: preconditionFailure("`fold` must handle \(event)")
         case .dropped(let message, let reason):

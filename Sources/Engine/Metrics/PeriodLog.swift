@@ -20,7 +20,7 @@ struct PeriodLog: Sendable {
         /// The number of the first message after the period.
         let nextMessageNumber: Int
         /// The change that ended it.
-        let change: LiveChange
+        let change: ScenarioChange
         /// The traffic of the period, including later messages whose newest value is from it.
         var traffic: TrafficCounts
         /// The number of messages sent in each quarter of a second, oldest first, for up to 30 s
@@ -69,7 +69,7 @@ struct PeriodLog: Sendable {
 
     /// Records `change`, which may begin a period. `totals` are those of the whole run.
     mutating func record(
-        _ change: LiveChange, at instant: Instant,
+        _ change: ScenarioChange, at instant: Instant,
         totals: (valueCount: Int, traffic: TrafficCounts, rate: SendRate)
     ) {
         if change.restartsStatistics(in: current.scenario) {
@@ -230,7 +230,7 @@ struct PeriodLog: Sendable {
     }
 }
 
-extension LiveChange {
+extension ScenarioChange {
     /// Returns true if the statistics start again when a run of `scenario` gets this change.
     ///
     /// They do for new settings or a new load, because an average over two configurations describes
@@ -239,7 +239,7 @@ extension LiveChange {
     package func restartsStatistics(in scenario: Scenario) -> Bool {
         switch self {
         case .nemesis: return false
-        case .overlay, .network, .rate, .pace: return true
+        case .topology, .network, .rate, .pace: return true
         case .broadcastProtocol(let newProtocol):
             // If the rule sends nothing, anti-entropy is the protocol itself, and not a repair.
             if newProtocol.rule.sendsNothing { return true }

@@ -1,19 +1,19 @@
 /// The statistics of a run since its last change of settings or load: its traffic, its latencies,
 /// and the values that some live node lacks. `Measurements.statistics` computes them, and a
 /// `ClusterSnapshot` carries them to the dashboard. Below, "since then" means since that change.
-public struct RunFigures: Hashable, Sendable {
+package struct RunFigures: Hashable, Sendable {
     /// The time of the last change of topology, protocol, network or rate; the start of the run if
     /// there was none.
-    public var since = Instant.zero
+    package var since = Instant.zero
     /// The counts of messages and operations since then. A message with one value or a batch, all
     /// from before the change, counts as *earlier* traffic, even if it is sent after the change.
-    public var traffic = TrafficCounts()
+    package var traffic = TrafficCounts()
     /// The number of messages between nodes that `traffic` leaves out as earlier traffic.
     var earlierMessageCount = 0
     /// The number of client operations before the change.
     var earlierOperationCount = 0
     /// The propagation latencies of the values accepted since then that have been complete.
-    public var propagation = LatencyHistogram()
+    package var propagation = LatencyHistogram()
     /// The time from accepting a value until its delivery, for each delivery of those values.
     package var deliveryLatencies = LatencyHistogram()
     /// The number of late deliveries; 0 unless the run is watched.
@@ -27,12 +27,12 @@ public struct RunFigures: Hashable, Sendable {
     /// This normally covers the same values as `propagation`. When a watched run without changes
     /// has finished, it is replaced by the latencies of Maelstrom's report, which can also cover
     /// values that did not reach every node.
-    public var stable = LatencyHistogram()
+    package var stable = LatencyHistogram()
     /// The age of the oldest value accepted since then that a live node lacks, possibly because of
     /// a crash; nil if every live node holds them all.
-    public var oldestIncompleteAge: TimeSpan?
+    package var oldestIncompleteAge: TimeSpan?
     /// The number of values accepted since then that a live node lacks.
-    public var incompleteCount = 0
+    package var incompleteCount = 0
     /// The number of values accepted since then that a node which is down lacks; nil while no node
     /// is down. A crash erases a node's values, so it lacks all of them.
     var missingAtDownNodesCount: Int?
@@ -41,10 +41,10 @@ public struct RunFigures: Hashable, Sendable {
     package var valueCost: ValueCost?
     /// The value accepted since then that has the longest latency, or an incomplete value that has
     /// already waited longer. Ties go to the earliest value; nil if there is none.
-    public var slowestValue: ValueID?
+    package var slowestValue: ValueID?
     /// The messages sent in each full quarter of a second during the last 30 s of the run, newest
     /// last.
-    public var sentPerQuarterSecond: [Int] = []
+    package var sentPerQuarterSecond: [Int] = []
 
     /// The numbers of messages between nodes and of operations since the start of the run.
     package var totals: (messageCount: Int, operationCount: Int) {
@@ -55,7 +55,7 @@ public struct RunFigures: Hashable, Sendable {
     }
 
     /// Creates statistics; by default nothing is measured.
-    public init(
+    package init(
         since: Instant = .zero, traffic: TrafficCounts = TrafficCounts(),
         propagation: LatencyHistogram = LatencyHistogram(),
         stable: LatencyHistogram = LatencyHistogram(), oldestIncompleteAge: TimeSpan? = nil,

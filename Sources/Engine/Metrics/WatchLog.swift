@@ -64,7 +64,7 @@ struct WatchLog: Sendable {
         messages.note(transmission, of: message.number)
     }
 
-    mutating func fold(_ event: RunEvent, at instant: Instant) {
+    mutating func fold(_ event: TraceEvent, at instant: Instant) {
         messages.fold(event, number: journal.eventCount, at: instant)
         journal.fold(event, at: instant)
         switch event {
@@ -91,7 +91,7 @@ struct WatchLog: Sendable {
 
     // MARK: Frequent events
 
-    // The simulation calls the next three methods directly, which saves building a `RunEvent`.
+    // The simulation calls the next three methods directly, which saves building a `TraceEvent`.
     // They are kept out of line, so that their code stays out of its event loop.
 
     @inline(never)

@@ -17,6 +17,11 @@ public struct BroadcastProtocol: Hashable, Sendable {
     /// The schedule of the batch timer (`--batch-clock`), with the same choices as anti-entropy's.
     package var batchClock = AntiEntropy.Clock.periodic
 
+    /// Creates a flood; by default an eager one, without anti-entropy.
+    public init(batching: Batching = .eager, antiEntropy: AntiEntropy? = nil) {
+        self.init(.flood, batching: batching, antiEntropy: antiEntropy)
+    }
+
     package init(
         _ rule: DisseminationRule, batching: Batching = .eager, antiEntropy: AntiEntropy? = nil
     ) {

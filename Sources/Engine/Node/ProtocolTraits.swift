@@ -11,7 +11,7 @@ package struct ProtocolTraits: Hashable, Sendable {
         case scenarioTopology
         /// The links of a topology that belongs to the rule, such as the hub's star, whatever the
         /// scenario says.
-        case fixedTopology(Overlay)
+        case fixedTopology(ClusterTopology)
         /// Any links that the nodes choose. No links are drawn on screen.
         case random
     }

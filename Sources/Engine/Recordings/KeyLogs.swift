@@ -1,16 +1,16 @@
 /// A message in a Kafka-style log, as a client saw it in a reply from a real node.
-public struct LogSighting: Hashable, Sendable {
+package struct LogSighting: Hashable, Sendable {
     /// The key of the log.
-    public let key: Int
+    package let key: Int
     /// The position in the log.
-    public let offset: Int
+    package let offset: Int
     /// The content of the message.
-    public let message: Int
+    package let message: Int
     /// True if the node has just assigned this offset to the message; false if a client polled it.
-    public let isNew: Bool
+    package let isNew: Bool
 
     /// Creates the sighting of `message` at `offset` of the log called `key`.
-    public init(key: Int, offset: Int, message: Int, isNew: Bool) {
+    package init(key: Int, offset: Int, message: Int, isNew: Bool) {
         self.key = key
         self.offset = offset
         self.message = message
@@ -24,27 +24,27 @@ public struct LogSighting: Hashable, Sendable {
 /// In that workload, nodes keep an append-only log for each key. A client *sends* a message, to
 /// which the node assigns an *offset*, or *polls* a log to read its messages. The nodes' own state
 /// is not visible, so the logs are pieced together from the `LogSighting`s in their replies.
-public struct KeyLogs: Hashable, Sendable {
+package struct KeyLogs: Hashable, Sendable {
     /// An offset that some client has seen.
-    public struct Place: Hashable, Sendable {
+    package struct Place: Hashable, Sendable {
         /// The position in the log.
-        public let offset: Int
+        package let offset: Int
         /// The first message that was seen at this offset.
         fileprivate let message: Int
         /// True if a poll has shown the message.
-        public fileprivate(set) var isPolled: Bool
+        package fileprivate(set) var isPolled: Bool
         /// True if two messages were assigned this offset, so that one of them is lost.
-        public fileprivate(set) var isContested = false
+        package fileprivate(set) var isContested = false
     }
 
     /// The log of one key.
-    public struct Log: Hashable, Sendable {
+    package struct Log: Hashable, Sendable {
         /// The key of the log.
-        public let key: Int
+        package let key: Int
         /// The newest observed offsets, ascending.
-        public fileprivate(set) var places: [Place] = []
+        package fileprivate(set) var places: [Place] = []
         /// Entry i is the highest offset that node i has shown; nil if it has shown none.
-        public fileprivate(set) var ends: [Int?]
+        package fileprivate(set) var ends: [Int?]
     }
 
     /// The number of logs that are kept. The logs with the highest keys remain.
@@ -55,7 +55,7 @@ public struct KeyLogs: Hashable, Sendable {
 
     private let nodeCount: Int
     /// The newest logs, in the order of their keys.
-    public private(set) var logs: [Log] = []
+    package private(set) var logs: [Log] = []
 
     init(nodeCount: Int) { self.nodeCount = nodeCount }
 
@@ -116,7 +116,7 @@ extension KeyLogs.Log {
 
 extension KeyLogs.Place {
     /// The state of the message at an offset.
-    public enum Fate: Hashable, Sendable {
+    package enum Fate: Hashable, Sendable {
         /// Some client has polled it.
         case polled
         /// No client has polled this message or a later message yet.
@@ -130,7 +130,7 @@ extension KeyLogs.Place {
 
 extension KeyLogs.Log {
     /// Returns the states of the messages in `places`, starting at index `start`.
-    public func fates(from start: Int) -> [KeyLogs.Place.Fate] {
+    package func fates(from start: Int) -> [KeyLogs.Place.Fate] {
         let lastPolled = places.lastIndex(where: \.isPolled)
         return places.indices.dropFirst(start).map { index in
             if places[index].isContested { return .contested }

@@ -1,15 +1,15 @@
 /// One read or write of a register or a list, as far as the node's reply shows it. A client's
 /// operation consists of one or more such steps.
-public struct KeyStep: Hashable, Sendable {
+package struct KeyStep: Hashable, Sendable {
     /// The key of the register or list.
-    public let key: Int
+    package let key: Int
     /// The step in a few characters: `r3` (read 3), `w4` (wrote 4), `1→2` (changed 1 to 2).
-    public let text: String
+    package let text: String
     /// True if the step is a write.
-    public let isWrite: Bool
+    package let isWrite: Bool
 
     /// Creates a step.
-    public init(key: Int, text: String, isWrite: Bool) {
+    package init(key: Int, text: String, isWrite: Bool) {
         self.key = key
         self.text = text
         self.isWrite = isWrite
@@ -20,13 +20,13 @@ public struct KeyStep: Hashable, Sendable {
 ///
 /// In some of Maelstrom's workloads, such as `lin-kv`, nodes keep a register or a list under each
 /// key. While the dashboard watches real nodes under such a workload, it lists these operations.
-public struct NewestOperations: Hashable, Sendable {
+package struct NewestOperations: Hashable, Sendable {
     /// An operation and the node that carried it out.
-    public struct Operation: Hashable, Sendable {
+    package struct Operation: Hashable, Sendable {
         /// The node that executed the operation.
-        public let node: NodeID
+        package let node: NodeID
         /// The steps of the operation, in order.
-        public let steps: [KeyStep]
+        package let steps: [KeyStep]
     }
 
     /// The number of operations that `latest` is sure to keep. When it exceeds twice this length,
@@ -34,12 +34,12 @@ public struct NewestOperations: Hashable, Sendable {
     private static let minKeptCount = 64
 
     /// The number of operations so far.
-    public private(set) var count = 0
+    package private(set) var count = 0
     /// The newest operations, oldest first.
-    public private(set) var latest: [Operation] = []
+    package private(set) var latest: [Operation] = []
     /// A copy of `latest` for the screen, where `latest` itself would change too fast to read. It
     /// is refreshed just before the first operation of each second, and whenever it is still empty.
-    public private(set) var atLatestSecond: [Operation] = []
+    package private(set) var atLatestSecond: [Operation] = []
     /// The whole second of the run in which `atLatestSecond` was last refreshed.
     private var secondOfCopy = 0
 

@@ -8,22 +8,22 @@
 ///     counters               numbers, sum
 ///     Kafka-style logs       logs
 ///     registers and lists    operations
-public struct NodeAnswers: Hashable, Sendable {
+package struct NodeAnswers: Hashable, Sendable {
     /// The number of requests that each node has answered.
-    public private(set) var counts: [Int]
+    package private(set) var counts: [Int]
     /// The latest number that each node's counter has shown; nil if there is none.
-    public private(set) var numbers: [Int?]
+    package private(set) var numbers: [Int?]
     /// The sum of all additions to counters that nodes have acknowledged.
-    public private(set) var sum = 0
+    package private(set) var sum = 0
     /// True if nodes keep logs, registers or lists under keys.
-    public let haveKeys: Bool
+    package let haveKeys: Bool
     /// The newest logs; none unless nodes keep logs.
-    public private(set) var logs: KeyLogs
+    package private(set) var logs: KeyLogs
     /// The newest operations on registers and lists; empty for other workloads.
-    public private(set) var operations = NewestOperations()
+    package private(set) var operations = NewestOperations()
 
     /// Creates the summary for a cluster that has not replied yet.
-    public init(nodeCount: Int) { self.init(nodeCount: nodeCount, haveKeys: false) }
+    package init(nodeCount: Int) { self.init(nodeCount: nodeCount, haveKeys: false) }
 
     init(nodeCount: Int, haveKeys: Bool) {
         self.haveKeys = haveKeys
@@ -34,13 +34,13 @@ public struct NodeAnswers: Hashable, Sendable {
 
     /// Returns true if the node looks up to date: its counter last showed the sum of all additions
     /// or, without counters, it has answered anything.
-    public func isCurrent(at node: NodeID) -> Bool {
+    package func isCurrent(at node: NodeID) -> Bool {
         guard hasNumbers else { return counts[node.index] > 0 }
         return numbers[node.index] == sum
     }
 
     /// True if the nodes are counters, and at least one has shown its number.
-    public var hasNumbers: Bool { numbers.contains { $0 != nil } }
+    package var hasNumbers: Bool { numbers.contains { $0 != nil } }
 
     mutating func record(
         _ operation: ClientOperation, _ answer: Recording.Answer?, _ keyedAnswer: KeyedAnswer?,
@@ -62,7 +62,7 @@ public struct NodeAnswers: Hashable, Sendable {
 }
 
 /// The new information in a reply from a real node that keeps logs, registers or lists under keys.
-public enum KeyedAnswer: Hashable, Sendable {
+package enum KeyedAnswer: Hashable, Sendable {
     /// The node showed messages of logs.
     case messages([LogSighting])
     /// The node carried out these steps on registers or lists.
@@ -70,14 +70,14 @@ public enum KeyedAnswer: Hashable, Sendable {
 }
 
 /// A service that real nodes have called, such as the key-value store `lin-kv`.
-public struct UsedService: Hashable, Sendable {
+package struct UsedService: Hashable, Sendable {
     /// The address of the service. Services are numbered after the nodes.
-    public let service: NodeID
+    package let service: NodeID
     /// The nodes that have called it.
-    public internal(set) var users: NodeSet
+    package internal(set) var users: NodeSet
 
     /// Creates a service with the nodes that have called it.
-    public init(_ service: NodeID, users: NodeSet) {
+    package init(_ service: NodeID, users: NodeSet) {
         self.service = service
         self.users = users
     }

@@ -20,7 +20,7 @@ package struct RecordedEvent: Hashable, Sendable {
     private static let bytesPerValue = 4
 
     package let instant: Instant
-    package let event: RunEvent
+    package let event: TraceEvent
     /// The outcome of a delivered message, as the tester has judged it from the message and its
     /// body.
     package var outcome: MessageOutcome?
@@ -32,7 +32,7 @@ package struct RecordedEvent: Hashable, Sendable {
     private var details = Self.noDetails
 
     package init(
-        _ event: RunEvent, at instant: Instant, answer: Recording.Answer? = nil,
+        _ event: TraceEvent, at instant: Instant, answer: Recording.Answer? = nil,
         keyedAnswer: KeyedAnswer? = nil
     ) {
         self.instant = instant

@@ -5,9 +5,9 @@
 /// older events.
 ///
 /// A copy of a recording is cheap, because it shares the storage of all but the newest events.
-public struct Recording: Sendable {
+package struct Recording: Sendable {
     /// The new information in a real node's reply to a client. Simulated nodes do not need it.
-    public enum Answer: Hashable, Sendable {
+    package enum Answer: Hashable, Sendable {
         /// The node holds these values, which none of its earlier replies showed.
         case values([ValueID])
         /// The node's counter is at this number.
@@ -15,15 +15,15 @@ public struct Recording: Sendable {
     }
 
     /// The scenario at the start. Real nodes ignore its protocol setting, and bring their own.
-    public let scenario: Scenario
+    package let scenario: Scenario
     /// The names of the nodes and services.
-    public let names: NodeNames
+    package let names: NodeNames
     /// True if the nodes are told their neighbours.
-    public let hasTopology: Bool
+    package let hasTopology: Bool
     /// True if the workload spreads values. Otherwise only the nodes' replies are of interest.
-    public let hasValues: Bool
+    package let hasValues: Bool
     /// True if nodes keep logs, registers or lists under keys.
-    public let hasKeys: Bool
+    package let hasKeys: Bool
     private(set) var events = ValueTable<RecordedEvent>()
 
     /// The number of the first event that has not been forgotten.
@@ -36,23 +36,23 @@ public struct Recording: Sendable {
     private var bytesBeforeBlock: [Int] = []
 
     /// The time up to which all events are known.
-    public private(set) var end = Instant.zero
+    package private(set) var end = Instant.zero
     /// True if there will be no more events.
-    public private(set) var isClosed = false
+    package private(set) var isClosed = false
     /// The active faults at `end`.
     private(set) var faults: [Fault] = []
     /// True if the user's command to heal the cluster would end an active fault.
     private(set) var isHealable = false
 
     /// Creates an empty recording of nodes that keep nothing under keys.
-    public init(scenario: Scenario, names: NodeNames, hasTopology: Bool, hasValues: Bool) {
+    package init(scenario: Scenario, names: NodeNames, hasTopology: Bool, hasValues: Bool) {
         self.init(
             scenario: scenario, names: names, hasTopology: hasTopology, hasValues: hasValues,
             hasKeys: false)
     }
 
     /// Creates an empty recording of nodes that may keep logs, registers or lists.
-    public init(
+    package init(
         scenario: Scenario, names: NodeNames, hasTopology: Bool, hasValues: Bool, hasKeys: Bool
     ) {
         self.scenario = scenario
@@ -87,7 +87,7 @@ public struct Recording: Sendable {
 
     /// Returns the new information about logs, registers or lists in the reply with this event
     /// number; nil if it has none, or if the event is no longer kept.
-    public func keyedAnswer(atEvent number: Int) -> KeyedAnswer? {
+    package func keyedAnswer(atEvent number: Int) -> KeyedAnswer? {
         keepsEvent(number) ? events[number].keyedAnswer : nil
     }
 
@@ -118,11 +118,11 @@ public struct Recording: Sendable {
     }
 
     /// Frees the memory of the events numbered below `eventCount`. They can no longer be shown.
-    public mutating func forget(before eventCount: Int) {
+    package mutating func forget(before eventCount: Int) {
         events.forget(before: eventCount)
         firstKeptEvent = max(firstKeptEvent, min(eventCount, events.count))
     }
 
     /// Ends the recording.
-    public mutating func close() { isClosed = true }
+    package mutating func close() { isClosed = true }
 }

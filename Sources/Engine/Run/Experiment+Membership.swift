@@ -95,7 +95,7 @@ extension Scenario {
     }
 }
 
-extension LiveCommand {
+extension ClusterCommand {
     /// True if the command crashes nodes, or neither begins nor ends a fault.
     fileprivate var needsNoRepair: Bool {
         switch self {

@@ -75,7 +75,7 @@ public struct Experiment: Sendable {
     /// Runs the cluster to its end, or until `isWanted` returns false, and returns it. The trace
     /// goes to `receiver`; if that is nil, the cluster measures the trace itself.
     func run(
-        while isWanted: (RunProgress) -> Bool, tracing receiver: ((RunEvent, Instant) -> Void)?
+        while isWanted: (RunProgress) -> Bool, tracing receiver: ((TraceEvent, Instant) -> Void)?
     ) -> SimulatedCluster {
         guard let length = scenario.plannedDuration?.microseconds else {
             preconditionFailure("an experiment needs a workload with a time limit")

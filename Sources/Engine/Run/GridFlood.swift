@@ -25,7 +25,7 @@ public struct GridFlood: Sendable {
     /// ``expectedDeliveryCount`` to hold.
     public init(nodeCount: Int, valueCount: Int, topology: ClusterTopology) {
         var scenario = Scenario()
-        scenario.clusterTopology = topology
+        scenario.topology = topology
         scenario.nodeCount = nodeCount
         scenario.network.delivery = .ideal
         scenario.network.latency = LatencyModel(meanMilliseconds: 100)

@@ -3,17 +3,17 @@
 ///
 /// Depending on the initializer, `mean` is the arithmetic mean, the median, or a share of
 /// successes.
-public struct MeanEstimate: Hashable, Sendable {
+package struct MeanEstimate: Hashable, Sendable {
     /// The size of the sample.
-    public let count: Int
+    package let count: Int
     /// The estimate; nil if the sample is empty, or if its median is infinite.
-    public let mean: Double?
+    package let mean: Double?
     /// The 95 % confidence interval; nil if `mean` is nil, or for the mean or median of a single
     /// element.
-    public let interval: ClosedRange<Double>?
+    package let interval: ClosedRange<Double>?
 
     /// Creates the mean of `sample` with Student's t confidence interval.
-    public init(of sample: [Double]) {
+    package init(of sample: [Double]) {
         count = sample.count
         guard let first = sample.first else {
             mean = nil
@@ -81,7 +81,7 @@ public struct MeanEstimate: Hashable, Sendable {
     ///
     /// Student's interval would be a single point whenever all trials succeed, however few they
     /// are. (Wilson, "Probable inference, the law of succession, and statistical inference", 1927.)
-    public init(successCount: Int, of total: Int) {
+    package init(successCount: Int, of total: Int) {
         count = total
         guard total > 0 else {
             mean = nil

@@ -119,7 +119,7 @@ package struct MeteredRun: Sendable {
     }
 
     /// Carries out a command at once; does nothing if the run is over.
-    package mutating func apply(_ command: LiveCommand) {
+    package mutating func apply(_ command: ClusterCommand) {
         cluster.apply(command)
         sampledChangeCount = nil
 
@@ -204,13 +204,13 @@ package struct MeteredRun: Sendable {
 
     /// The number of directed links. A complete graph may be implicit, and then stores no links.
     private var linkCount: Int {
-        let overlay = cluster.simulation.currentScenario.overlay
-        let isImplicit = overlay.isImplicitCompleteGraph(nodeCount: nodeCount)
+        let topology = cluster.simulation.currentScenario.topology
+        let isImplicit = topology.isImplicitCompleteGraph(nodeCount: nodeCount)
         return isImplicit ? nodeCount * (nodeCount - 1) : cluster.simulation.links.storedCount
     }
 
     private var linkSteps: Int {
-        cluster.simulation.currentScenario.overlay.steps(forLinks: linkCount)
+        cluster.simulation.currentScenario.topology.steps(forLinks: linkCount)
     }
 
     /// The steps for visiting every value at every node.
@@ -370,7 +370,7 @@ extension MeteredRun.ProtocolCosts {
     }
 }
 
-extension Overlay {
+extension ClusterTopology {
     /// Returns the work of building this topology's links between `nodeCount` nodes, in the unit of
     /// `MeteredRun.work`. To count the links, this method builds them itself.
     package func work(nodeCount: Int) -> Int {

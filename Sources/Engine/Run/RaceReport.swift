@@ -2,37 +2,37 @@
 ///
 /// The two runs under one seed are a `Heat`. A `Comparison` summarizes one metric over all heats,
 /// and the `verdict` says which side is cheaper and which is faster.
-public struct RaceReport: Sendable {
+package struct RaceReport: Sendable {
     /// One of the two scenarios of a race.
-    public enum Side: String, CaseIterable, Hashable, Sendable {
+    package enum Side: String, CaseIterable, Hashable, Sendable {
         case a
         case b
 
         /// The opposite side.
-        public var other: Side { self == .a ? .b : .a }
+        package var other: Side { self == .a ? .b : .a }
     }
 
     /// One of the two scenarios, with its name.
-    public struct Contender: Hashable, Sendable {
+    package struct Contender: Hashable, Sendable {
         /// The name in reports.
-        public let name: String
+        package let name: String
         /// The scenario, with the first seed.
-        public let scenario: Scenario
+        package let scenario: Scenario
 
         /// Creates a contender.
-        public init(name: String, scenario: Scenario) {
+        package init(name: String, scenario: Scenario) {
             self.name = name
             self.scenario = scenario
         }
     }
 
     /// The runs of both contenders under the same seed.
-    public struct Heat: Hashable, Sendable {
-        public let a: RunOutcome
-        public let b: RunOutcome
+    package struct Heat: Hashable, Sendable {
+        package let a: RunOutcome
+        package let b: RunOutcome
 
         /// Creates a heat of two runs, which must have the same seed.
-        public init(a: RunOutcome, b: RunOutcome) {
+        package init(a: RunOutcome, b: RunOutcome) {
             precondition(
                 a.seed == b.seed,
                 "both runs of a heat need the same seed, not \(a.seed) and \(b.seed)")
@@ -41,42 +41,42 @@ public struct RaceReport: Sendable {
         }
 
         /// The seed of both runs.
-        public var seed: UInt64 { a.seed }
+        package var seed: UInt64 { a.seed }
 
         /// The run of one side.
-        public subscript(side: Side) -> RunOutcome { side == .a ? a : b }
+        package subscript(side: Side) -> RunOutcome { side == .a ? a : b }
     }
 
     /// A statistic of both contenders, over the seeds under which both measured it.
-    public struct Comparison: Hashable, Sendable {
-        public let a: MeanEstimate
-        public let b: MeanEstimate
+    package struct Comparison: Hashable, Sendable {
+        package let a: MeanEstimate
+        package let b: MeanEstimate
         /// The paired estimate of a minus b. Pairing by seed keeps random effects that are common
         /// to both from widening the confidence interval.
-        public let difference: MeanEstimate
+        package let difference: MeanEstimate
 
         /// The estimate for one side.
-        public subscript(side: Side) -> MeanEstimate { side == .a ? a : b }
+        package subscript(side: Side) -> MeanEstimate { side == .a ? a : b }
 
         /// The side with the lower mean; nil if the confidence interval of the difference contains
         /// 0 or is unknown.
-        public var lower: Side? {
+        package var lower: Side? {
             guard let interval = difference.interval, !interval.contains(0) else { return nil }
             return interval.upperBound < 0 ? .a : .b
         }
     }
 
-    public let a: Contender
-    public let b: Contender
+    package let a: Contender
+    package let b: Contender
     /// The number of seeds that were asked for.
-    public let requestedCount: Int
+    package let requestedCount: Int
     /// The runs under the seeds that both finished, by ascending seeds.
-    public let heats: [Heat]
+    package let heats: [Heat]
     /// The challenge by which the user has asked to judge the runs; nil for none.
     package var chosenChallenge: BroadcastChallenge?
 
     /// Creates the report on `heats`, in any order.
-    public init(a: Contender, b: Contender, requestedCount: Int, heats: [Heat]) {
+    package init(a: Contender, b: Contender, requestedCount: Int, heats: [Heat]) {
         self.a = a
         self.b = b
         self.requestedCount = requestedCount
@@ -84,18 +84,18 @@ public struct RaceReport: Sendable {
     }
 
     /// The contender on one side.
-    public subscript(side: Side) -> Contender { side == .a ? a : b }
+    package subscript(side: Side) -> Contender { side == .a ? a : b }
 
     /// True if the race was stopped before its last run.
-    public var isPartial: Bool { heats.count < requestedCount }
+    package var isPartial: Bool { heats.count < requestedCount }
 
     /// Returns the seeds under which the runs of `side` are not valid, ascending.
-    public func invalidSeeds(of side: Side) -> [UInt64] {
+    package func invalidSeeds(of side: Side) -> [UInt64] {
         heats.lazy.filter { !$0[side].isValid }.map(\.seed)
     }
 
     /// Returns the number of runs of `side` that stay below `limits`.
-    public func count(within limits: ChallengeLimits, of side: Side) -> Int {
+    package func count(within limits: ChallengeLimits, of side: Side) -> Int {
         heats.count { $0[side].isWithin(limits) }
     }
 
@@ -159,7 +159,7 @@ public struct RaceReport: Sendable {
     }
 
     /// The verdict on the heats so far.
-    public var verdict: RaceVerdict {
+    package var verdict: RaceVerdict {
         let latencies = comparison(by: decidingMetrics.speed)
         let sidesWithOnlyValidRuns = Side.allCases.filter { invalidSeeds(of: $0).isEmpty }
         var verdict = RaceVerdict(

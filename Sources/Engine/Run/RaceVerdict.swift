@@ -1,17 +1,17 @@
 /// The winner of a race, and the reasons.
-public struct RaceVerdict: Hashable, Sendable {
+package struct RaceVerdict: Hashable, Sendable {
     /// The sides that have no invalid run, such as a run in which a value missed a node.
-    public let complete: [RaceReport.Side]
+    package let complete: [RaceReport.Side]
     /// The side with the lower cost, usually messages per operation; nil if the difference is not
     /// significant.
-    public let cheaper: RaceReport.Side?
+    package let cheaper: RaceReport.Side?
     /// The side with the lower latency, usually the maximum; nil if the difference is not
     /// significant.
-    public let faster: RaceReport.Side?
+    package let faster: RaceReport.Side?
     /// False if there is no latency to compare. Fewer messages alone do not win a race.
     package var areLatenciesKnown = true
 
-    public init(
+    package init(
         complete: [RaceReport.Side], cheaper: RaceReport.Side?, faster: RaceReport.Side?
     ) {
         self.complete = complete
@@ -24,7 +24,7 @@ public struct RaceVerdict: Hashable, Sendable {
     /// 1. Only one side is complete: that side. If neither is complete: nil.
     /// 2. The latencies are unknown, or one side is cheaper and the other faster: nil.
     /// 3. The side that is cheaper, faster, or both; nil if there is none.
-    public var winner: RaceReport.Side? {
+    package var winner: RaceReport.Side? {
         let areBothComplete = complete.count == 2
         guard areBothComplete else { return complete.first }
         guard areLatenciesKnown else { return nil }
@@ -41,7 +41,7 @@ public struct RaceVerdict: Hashable, Sendable {
     ///   - cost: A phrase for the cheaper side, such as `needs fewer messages`, and a clause for a
     ///     tie, such as `messages are equal`.
     ///   - speed: The same for the latency, such as `is faster` and `latencies are equal`.
-    public func text(
+    package func text(
         names: [String], verb: String?, cost: (better: String, equal: String),
         speed: (better: String, equal: String)
     ) -> String? {

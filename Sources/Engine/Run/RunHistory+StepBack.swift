@@ -5,7 +5,7 @@ extension RunHistory {
     ///
     /// The search goes back as far as the last checkpoint before `limit`. If it finds no such
     /// event, the method returns false and changes nothing.
-    public mutating func stepBack(
+    package mutating func stepBack(
         to milestone: WatchedRun.Milestone, since limit: Instant
     ) -> Bool {
         stepBack(toLatest: .milestone(milestone), since: limit)

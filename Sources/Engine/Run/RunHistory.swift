@@ -15,43 +15,27 @@
 /// shown.
 ///
 /// Real nodes cannot be simulated again. Their history replays the events of a `Recording`.
-public struct RunHistory: Sendable {
+package struct RunHistory: Sendable {
     /// A command of the user and its moment. The scenario and the entries of a history are enough
     /// to repeat its run.
-    ///
-    /// A command has two forms. The engine carries out a `LiveCommand`, which only this package can
-    /// see. Users of the library see a `ClusterCommand`, which can express less.
-    public struct Entry: Hashable, Sendable {
+    package struct Entry: Hashable, Sendable {
         /// The moment at which the command was given.
-        public let moment: WatchedRun.Moment
-        /// The command, in the form in which the engine carries it out.
-        package let liveCommand: LiveCommand
+        package let moment: WatchedRun.Moment
+        package let command: ClusterCommand
 
-        /// The command in its public form. The public `Topology` lacks some of the engine's
-        /// topologies, and a change to one of those appears as a change to `grid`.
-        public var command: ClusterCommand { ClusterCommand(liveCommand) }
-
-        /// Creates an entry for `command`, given at `moment`.
-        public init(moment: WatchedRun.Moment, command: ClusterCommand) {
-            self.init(moment: moment, command: LiveCommand(command))
-        }
-
-        /// Creates an entry for a command in the engine's form. If a call fits both initializers,
-        /// the attribute makes the compiler choose the public one.
-        @_disfavoredOverload
-        package init(moment: WatchedRun.Moment, command: LiveCommand) {
+        package init(moment: WatchedRun.Moment, command: ClusterCommand) {
             self.moment = moment
-            liveCommand = command
+            self.command = command
         }
     }
 
     /// The run at the moment shown.
-    public private(set) var run: WatchedRun
+    package private(set) var run: WatchedRun
     /// The end of the recorded run: the moment shown, or a later one.
-    public private(set) var end: WatchedRun.Moment
+    package private(set) var end: WatchedRun.Moment
 
     /// The commands given, in order.
-    public private(set) var entries: [Entry] = []
+    package private(set) var entries: [Entry] = []
     private var appliedCount = 0
     /// The commands carried out in `run`.
     package var appliedEntries: ArraySlice<Entry> { entries.prefix(appliedCount) }
@@ -67,21 +51,21 @@ public struct RunHistory: Sendable {
     private var recording: Recording?
 
     /// Creates a history of `scenario` at its start.
-    public init(_ scenario: Scenario) { self.init(WatchedRun(scenario)) }
+    package init(_ scenario: Scenario) { self.init(WatchedRun(scenario)) }
 
     /// Creates the history of real nodes at its start, with all events recorded so far.
-    public init(_ recording: Recording) {
+    package init(_ recording: Recording) {
         self.init(WatchedRun(recording))
         learn(of: recording)
     }
 
     /// Creates the history of `scenario` up to `end` by repeating these commands, which are in
     /// order of time.
-    public init(_ scenario: Scenario, repeating entries: [Entry], to end: WatchedRun.Moment) {
+    package init(_ scenario: Scenario, repeating entries: [Entry], to end: WatchedRun.Moment) {
         self.init(scenario)
         for entry in entries {
             advance(to: entry.moment)
-            apply(entry.liveCommand)
+            apply(entry.command)
         }
         advance(to: end)
     }
@@ -94,13 +78,13 @@ public struct RunHistory: Sendable {
 
     /// The first moment that can be shown: the start, unless old events of real nodes were
     /// discarded.
-    public var beginning: WatchedRun.Moment { checkpoints.beginning }
+    package var beginning: WatchedRun.Moment { checkpoints.beginning }
 
     /// True if the moment shown is the end of the recorded run.
-    public var isLive: Bool { appliedCount == entries.count && run.moment >= end }
+    package var isLive: Bool { appliedCount == entries.count && run.moment >= end }
 
     /// The run in its state at `end`, after all commands. In the past, this takes a replay.
-    public var live: WatchedRun {
+    package var live: WatchedRun {
         guard !isLive else { return run }
         var history = self
 
@@ -116,7 +100,7 @@ public struct RunHistory: Sendable {
     // MARK: Running
 
     /// Runs forward through all events and recorded commands that are due at `instant` or before.
-    public mutating func advance(to instant: Instant) {
+    package mutating func advance(to instant: Instant) {
         // Nothing is known of real nodes beyond their recording.
         let instant = recording.map { min(instant, $0.end) } ?? instant
         while let next = nextCommandMoment, next.instant <= instant {
@@ -136,7 +120,7 @@ public struct RunHistory: Sendable {
 
     /// Extends the recorded run to an exact `moment`, or until the run is over if that comes first.
     /// This serves to rebuild a history command by command, so no command may be left to repeat.
-    public mutating func advance(to moment: WatchedRun.Moment) {
+    package mutating func advance(to moment: WatchedRun.Moment) {
         // Advancing to the instant itself would run all its events, and so could pass the moment.
         // Advance to just before the instant, and run the rest by the count of events.
         advance(to: moment.instant - .microseconds(1))
@@ -150,7 +134,7 @@ public struct RunHistory: Sendable {
     ///
     /// In the past, this repeats the recorded events and commands. With the milestone `.event`, it
     /// stops after one of either.
-    public mutating func step(to milestone: WatchedRun.Milestone, until limit: Instant) -> Bool {
+    package mutating func step(to milestone: WatchedRun.Milestone, until limit: Instant) -> Bool {
         if milestone == .event { return step(until: limit) { _ in true } }
 
         let oldCount = run.count(of: milestone)
@@ -198,12 +182,8 @@ public struct RunHistory: Sendable {
 
     /// Carries out a command and discards the recorded run after this moment. Returns true if there
     /// was anything to discard.
-    ///
-    /// A call such as `apply(.heal)` also fits the public overload for `ClusterCommand`, which the
-    /// compiler is told to prefer.
     @discardableResult
-    @_disfavoredOverload
-    package mutating func apply(_ command: LiveCommand) -> Bool {
+    package mutating func apply(_ command: ClusterCommand) -> Bool {
         // 1. Discard the recorded future: its marked events, commands and checkpoints.
         let isInPast = !isLive
         if isInPast { markLog.removeAll(fromEvent: run.journal.eventCount) }
@@ -227,7 +207,7 @@ public struct RunHistory: Sendable {
     // MARK: Going back
 
     /// Goes back or forward to `instant`, or to the end of the recorded run if that comes first.
-    public mutating func seek(to instant: Instant) {
+    package mutating func seek(to instant: Instant) {
         let instant = max(.zero, min(instant, end.instant))
 
         // Going back needs a checkpoint. Going forward can skip to a checkpoint that lies between
@@ -275,7 +255,7 @@ public struct RunHistory: Sendable {
 
     private mutating func replayNextCommand() {
         run.run(to: entries[appliedCount].moment)
-        run.apply(entries[appliedCount].liveCommand)
+        run.apply(entries[appliedCount].command)
         appliedCount += 1
     }
 
@@ -290,7 +270,7 @@ public struct RunHistory: Sendable {
 
     /// Replaces the recording of real nodes with a newer copy, and moves `end` to where that copy
     /// ends. The moment shown stays.
-    public mutating func learn(of recording: Recording) {
+    package mutating func learn(of recording: Recording) {
         markLog.collect(from: recording)
         self.recording = recording
         run.updateRecording(of: recording)
@@ -299,11 +279,11 @@ public struct RunHistory: Sendable {
 
     /// The minimum number of events of real nodes that stay in memory. The oldest are discarded at
     /// about twice this number.
-    public static let keptEventCount = 500_000
+    package static let keptEventCount = 500_000
 
     /// Discards the oldest events of real nodes if there are more than twice `count`. If the moment
     /// shown is discarded, the history moves to the earliest moment that remains.
-    public mutating func forgetOldest(keeping count: Int = keptEventCount) {
+    package mutating func forgetOldest(keeping count: Int = keptEventCount) {
         forgetOldest(keeping: count, ifMoreThan: 2 * count)
     }
 

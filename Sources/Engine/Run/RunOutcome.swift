@@ -12,14 +12,14 @@
 ///     ended early, with a stopped value        true      true        true
 ///
 /// An outcome is made from a report, or read from a file of earlier runs, which stores less.
-public struct RunOutcome: Hashable, Sendable {
+package struct RunOutcome: Hashable, Sendable {
     /// The seed of the run.
-    public let seed: UInt64
+    package let seed: UInt64
     /// A hash of the run's trace.
-    public let digest: UInt64
+    package let digest: UInt64
     /// False if the run was judged and did not pass, for example because a value did not reach a
     /// node. `RunReport.isValid` has the conditions.
-    public let isValid: Bool
+    package let isValid: Bool
     /// True if the scenario's script ended the run before it could be judged.
     package var endsEarly = false
     package var hasStoppedValues = false
@@ -50,10 +50,6 @@ public struct RunOutcome: Hashable, Sendable {
     package private(set) var unusedCommands: [MessageCommand] = []
 
     /// Creates an outcome, calling `value` for each metric of `Metric.storedInOutcomes`.
-    ///
-    /// A public initializer differs only in its closure, which takes a `RunFigure`. If a call fits
-    /// both, `@_disfavoredOverload` makes the compiler choose the public one.
-    @_disfavoredOverload
     package init(seed: UInt64, digest: UInt64, isValid: Bool, measuring value: (Metric) -> Double?)
     {
         self.seed = seed
@@ -63,7 +59,7 @@ public struct RunOutcome: Hashable, Sendable {
     }
 
     /// Creates the outcome of the run that `report` describes.
-    public init(_ report: RunReport) {
+    package init(_ report: RunReport) {
         // `report.isValid` may be false merely because the script stopped the run while values were
         // in flight. That is no verdict against the run.
         let isJudgedInvalid = !report.isValid && !report.endsEarly
@@ -95,7 +91,7 @@ public struct RunOutcome: Hashable, Sendable {
 
     /// True if two metrics have a value: `msgs/op` and the maximum stable latency. The challenges
     /// set limits on both.
-    public var isMeasured: Bool { isMeasured(by: .maxStableLatency) }
+    package var isMeasured: Bool { isMeasured(by: .maxStableLatency) }
 
     /// True if both `msgs/op` and the metric `latency` have a value.
     package func isMeasured(by latency: Metric) -> Bool {
@@ -104,7 +100,7 @@ public struct RunOutcome: Hashable, Sendable {
 
     /// True if the run was judged valid, is measured, and is below all of `limits`. That alone does
     /// not pass the challenge, because the run may be shorter or easier than the challenge demands.
-    public func isWithin(_ limits: ChallengeLimits) -> Bool {
+    package func isWithin(_ limits: ChallengeLimits) -> Bool {
         isValid && !endsEarly && isMeasured && limits.excesses(in: self).isEmpty
     }
 
@@ -180,7 +176,7 @@ extension RunOutcome {
     }
 
     /// Returns true if both are outcomes of the same run, and have all the same measurements.
-    public static func == (left: RunOutcome, right: RunOutcome) -> Bool {
+    package static func == (left: RunOutcome, right: RunOutcome) -> Bool {
         left.isSame(as: right) && left.storedMetricValues == right.storedMetricValues
             && left.readings == right.readings
             && left.protocolMetrics == right.protocolMetrics
@@ -188,7 +184,7 @@ extension RunOutcome {
     }
 
     /// Hashes the seed and the digest.
-    public func hash(into hasher: inout Hasher) {
+    package func hash(into hasher: inout Hasher) {
         hasher.combine(seed)
         hasher.combine(digest)
     }

@@ -5,8 +5,8 @@
 /// simulation knows, such as why a value is missing.
 ///
 /// The *judged* nodes are those that must hold every value at the end. These are all nodes, or only
-/// the live ones if the scenario `convergesOnLiveNodes`. That is the normal case in a *run until
-/// convergence*, which spreads one value and ends when the gossip does.
+/// the live ones if the scenario `endsAtConvergence`. Such a *run until convergence*
+/// spreads one value and ends when the gossip does.
 public struct RunReport: Sendable {
     // MARK: The run
 
@@ -149,7 +149,7 @@ public struct RunReport: Sendable {
         missingAtLiveNodesCount = ledger.incompleteCount(among: 0..<Int.max)
         slowestValue = ledger.slowestValue
 
-        let judgesOnlyLiveNodes = scenario.convergesOnLiveNodes
+        let judgesOnlyLiveNodes = scenario.endsAtConvergence
         let judgedNodeCount = judgesOnlyLiveNodes ? max(1, ledger.liveCount) : ledger.nodeCount
         propagation = Propagation(in: measurements, judgedNodeCount: judgedNodeCount)
 
@@ -167,12 +167,7 @@ public struct RunReport: Sendable {
 
     private mutating func addReach(from measurements: Measurements) {
         let ledger = measurements.ledger
-
-        // The legacy rules for a run until convergence restart all crashed nodes for the verdict,
-        // so under them no node counts as down.
-        if !scenario.workload.hasLegacyConvergence {
-            epidemic.downCount = ledger.nodeCount - ledger.liveCount
-        }
+        epidemic.downCount = ledger.nodeCount - ledger.liveCount
 
         // Only an epidemic run leaves the nodes that are down out of the share. If 10 of 100 nodes
         // are down and the rest are reached, it reports 100 %. Any other run reports 90 %, because
@@ -240,7 +235,7 @@ public struct RunReport: Sendable {
     /// rounds until all live nodes had a value, is not the number of rounds until convergence.
     private mutating func correctRounds() {
         let hasFailedToConverge =
-            scenario.convergesOnLiveNodes && !isPartial && !propagation.incomplete.isEmpty
+            scenario.endsAtConvergence && !isPartial && !propagation.incomplete.isEmpty
         if hasFailedToConverge {
             // All live nodes may have had the value once, before one of them restarted without it.
             epidemic.rounds = nil
@@ -263,7 +258,7 @@ public struct RunReport: Sendable {
 
         // We can tell the ending only if converging means that all live nodes have the value.
         let hasOwnGoal = broadcastProtocol.traits.goal != nil
-        guard scenario.convergesOnLiveNodes, !hasOwnGoal else { return .limit }
+        guard scenario.endsAtConvergence, !hasOwnGoal else { return .limit }
 
         if propagation.completeCount > 0 && propagation.incomplete.isEmpty { return .converged }
 

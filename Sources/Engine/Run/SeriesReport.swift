@@ -1,14 +1,14 @@
 /// The results of a series, which show how much of a result is chance.
-public struct SeriesReport: Sendable {
+package struct SeriesReport: Sendable {
     /// The scenario, with the seed of the first run.
-    public let scenario: Scenario
+    package let scenario: Scenario
     /// The number of runs that were asked for.
-    public let requestedCount: Int
+    package let requestedCount: Int
     /// The finished runs, in order of their seeds, without a gap.
-    public let outcomes: [RunOutcome]
+    package let outcomes: [RunOutcome]
 
     /// Creates the report on `outcomes`; the seed of `outcomes[i]` is the scenario's seed plus i.
-    public init(scenario: Scenario, requestedCount: Int, outcomes: [RunOutcome]) {
+    package init(scenario: Scenario, requestedCount: Int, outcomes: [RunOutcome]) {
         precondition(
             outcomes.enumerated().allSatisfy { index, run in
                 run.seed == scenario.seed + UInt64(index)
@@ -20,17 +20,17 @@ public struct SeriesReport: Sendable {
     }
 
     /// True if the series was stopped before its last run.
-    public var isPartial: Bool { outcomes.count < requestedCount }
+    package var isPartial: Bool { outcomes.count < requestedCount }
 
     /// True if all runs are valid.
-    public var isValid: Bool { outcomes.allSatisfy(\.isValid) }
+    package var isValid: Bool { outcomes.allSatisfy(\.isValid) }
 
     /// The seeds of the runs that are not valid, ascending.
-    public var invalidSeeds: [UInt64] { outcomes.lazy.filter { !$0.isValid }.map(\.seed) }
+    package var invalidSeeds: [UInt64] { outcomes.lazy.filter { !$0.isValid }.map(\.seed) }
 
     /// The share of valid runs, with its confidence interval. Runs that their script ended early
     /// have no verdict, and are left out.
-    public var validShare: MeanEstimate {
+    package var validShare: MeanEstimate {
         let judged = outcomes.withVerdict
         return MeanEstimate(successCount: judged.count(where: \.isValid), of: judged.count)
     }

@@ -78,7 +78,7 @@ extension SimulatedCluster: WatchedCluster {
     /// `neighbors` remains the grid, and the star is only in `protocolState.links`.
     private func updateFixedTopology(in snapshot: inout ClusterSnapshot) {
         guard let protocolLinks = snapshot.protocolState.links,
-            current.broadcastProtocol.routing == .fixedTopology(current.overlay)
+            current.broadcastProtocol.routing == .fixedTopology(current.topology)
         else { return }
         snapshot.neighbors = protocolLinks
     }
@@ -92,8 +92,8 @@ extension SimulatedCluster: WatchedCluster {
     ) {
         // Try to recognize a topology, such as a ring, in the chosen links, or else in those that
         // messages have used. Nodes that are down count too, so a crash does not break the ring.
-        let recognized = overlayOfChosenOrUsedLinks(chosen: linksOfAllNodes)
-        snapshot.observedOverlay = recognized
+        let recognized = topologyOfChosenOrUsedLinks(chosen: linksOfAllNodes)
+        snapshot.observedTopology = recognized
         snapshot.ignoresTopology = current.broadcastProtocol.fileIgnoresTopology
 
         // The links to draw, in contrast, leave out those chosen by nodes that are down.

@@ -5,7 +5,7 @@
 /// and the cheapest combination that meets a challenge (`cheapest`).
 ///
 /// Only challenges 3d and 3e have limits, and these two prescribe the same cluster and load.
-public struct SweepReport: Sendable {
+package struct SweepReport: Sendable {
     /// The two quantities by which combinations are compared.
     package struct Axes: Hashable, Sendable {
         package let x: Quantity
@@ -18,7 +18,7 @@ public struct SweepReport: Sendable {
     }
 
     /// The combinations, in the order in which they are listed to the user.
-    public let combinations: [Combination]
+    package let combinations: [Combination]
     /// The axes that the user has chosen; nil for the default `axes`.
     package var chosenAxes: Axes?
     /// The challenge that the user has named for a combination, if any. The key is the
@@ -30,7 +30,7 @@ public struct SweepReport: Sendable {
     package var isPartial = false
 
     /// Creates the report on `combinations`.
-    public init(_ combinations: [Combination]) {
+    package init(_ combinations: [Combination]) {
         self.combinations = combinations
     }
 
@@ -38,7 +38,7 @@ public struct SweepReport: Sendable {
 
     /// True if the limits of 3d and 3e apply: every scenario has their cluster and load, and the
     /// sweep has the default axes.
-    public var isChallenge: Bool {
+    package var isChallenge: Bool {
         !combinations.isEmpty && chosenAxes == nil
             && combinations.allSatisfy { ChallengeLimits.areMeant(for: $0.scenario) }
     }
@@ -76,7 +76,7 @@ public struct SweepReport: Sendable {
     ///
     /// It holds the combinations that no other dominates, by a mean that is lower on one of the
     /// `axes` and higher on neither. Combinations with a failed or unmeasured run are left out.
-    public var front: [Int] { front(among: Array(combinations.indices)) }
+    package var front: [Int] { front(among: Array(combinations.indices)) }
 
     /// Returns the Pareto front of some combinations on the `axes`, by ascending x.
     package func front(among indices: [Int]) -> [Int] {
@@ -104,7 +104,7 @@ public struct SweepReport: Sendable {
 
     /// Returns the combination with the fewest mean messages per operation among those whose runs
     /// all stay below each of `limits`; nil if there is none.
-    public func cheapest(within limits: [ChallengeLimits]) -> Combination? {
+    package func cheapest(within limits: [ChallengeLimits]) -> Combination? {
         cheapest { limits.allSatisfy($0.isWithin) }
     }
 
@@ -150,20 +150,22 @@ public struct SweepReport: Sendable {
 
 extension SweepReport {
     /// One scenario of a sweep, with its runs, which differ only in their seeds.
-    public struct Combination: Sendable {
+    package struct Combination: Sendable {
         /// The scenario, with the seed of the first run.
-        public let scenario: Scenario
+        package let scenario: Scenario
         /// The runs, by ascending seeds.
-        public let outcomes: [RunOutcome]
+        package let outcomes: [RunOutcome]
+        /// True if the runs were stored with a model that only an earlier version had.
+        package var hasRemovedModel = false
 
         /// Creates a combination from the runs of `scenario`, in any order.
-        public init(scenario: Scenario, outcomes: [RunOutcome]) {
+        package init(scenario: Scenario, outcomes: [RunOutcome]) {
             self.outcomes = outcomes.sorted { $0.seed < $1.seed }
             self.scenario = scenario.seeded(self.outcomes.first?.seed ?? scenario.seed)
         }
 
         /// True if there are runs and none of them is invalid.
-        public var isValid: Bool { !outcomes.isEmpty && outcomes.allSatisfy(\.isValid) }
+        package var isValid: Bool { !outcomes.isEmpty && outcomes.allSatisfy(\.isValid) }
 
         /// True if there are runs and none has failed. This is stricter than `isValid`: a run that
         /// ended early counts as valid, but has failed if a missing value had already stopped
@@ -202,22 +204,22 @@ extension SweepReport {
 
         /// The number of runs that have both quantities that challenges limit: messages per
         /// operation, and the stable latency. The sweep's axes play no part here.
-        public var measuredCount: Int { outcomes.count(where: \.isMeasured) }
+        package var measuredCount: Int { outcomes.count(where: \.isMeasured) }
 
         /// True if no run has failed, and all have both quantities that challenges limit.
-        public var isComparable: Bool { isFreeOfFailures && measuredCount == outcomes.count }
+        package var isComparable: Bool { isFreeOfFailures && measuredCount == outcomes.count }
 
         package func result(in challenge: BroadcastChallenge) -> ChallengeResult {
             challenge.result(of: outcomes, in: scenario)
         }
 
         /// Returns the number of runs that stay below `limits`.
-        public func count(within limits: ChallengeLimits) -> Int {
+        package func count(within limits: ChallengeLimits) -> Int {
             outcomes.count { $0.isWithin(limits) }
         }
 
         /// True if there are runs and all of them stay below `limits`.
-        public func isWithin(_ limits: ChallengeLimits) -> Bool {
+        package func isWithin(_ limits: ChallengeLimits) -> Bool {
             !outcomes.isEmpty && count(within: limits) == outcomes.count
         }
     }

@@ -2,7 +2,7 @@
 /// write traces that need not fit into memory.
 ///
 /// Call `nextPiece` until it returns nil.
-public struct TracedRun: Sendable {
+package struct TracedRun: Sendable {
     /// The most steps of the simulation for one piece. Some steps add no event to the trace, so
     /// without this limit a call of `nextPiece` might not return for a long time.
     private static let maxSteps = 100_000
@@ -10,21 +10,21 @@ public struct TracedRun: Sendable {
     private var cluster: SimulatedCluster
     private let pieceLength: Int
     /// The number of events returned so far.
-    public private(set) var eventCount = 0
+    package private(set) var eventCount = 0
 
     /// Creates a run of `scenario` at its start. A piece ends as soon as it has at least
     /// `pieceLength` events. `pieceLength` must be 1 or more.
-    public init(_ scenario: Scenario, pieceLength: Int = 4_096) {
+    package init(_ scenario: Scenario, pieceLength: Int = 4_096) {
         precondition(pieceLength > 0, "a piece needs 1 event or more, not \(pieceLength)")
         cluster = SimulatedCluster(scenario, isTraceMeasured: false)
         self.pieceLength = pieceLength
     }
 
     /// The cluster's time.
-    public var now: Instant { cluster.now }
+    package var now: Instant { cluster.now }
 
     /// A hash of the trace returned so far.
-    public var digest: UInt64 { cluster.simulation.trace.digest.value }
+    package var digest: UInt64 { cluster.simulation.trace.digest.value }
 
     /// The numbers that a protocol file has recorded so far; nil if there are none.
     package var recordedCurves: RecordedCurves? { RecordedCurves(cluster) }
@@ -32,7 +32,7 @@ public struct TracedRun: Sendable {
     package var scriptResult: ScriptResult { cluster.scriptResult }
 
     /// The progress of the run.
-    public var progress: RunProgress {
+    package var progress: RunProgress {
         RunProgress(
             share: cluster.simulation.initialScenario.elapsedShare(overAt: now),
             eventCount: eventCount)

@@ -26,7 +26,7 @@ protocol WatchedCluster: Sendable {
     /// a run up to a known moment, which may lie between two events that are due at the same time.
     mutating func run(to instant: Instant, eventCount: Int)
     /// Carries out a command at once. A recording ignores it.
-    mutating func apply(_ command: LiveCommand)
+    mutating func apply(_ command: ClusterCommand)
     /// Returns the state that the dashboard draws. `newest` is the number of recent values whose
     /// spread it includes.
     func snapshot(newest: Int) -> ClusterSnapshot
@@ -61,7 +61,7 @@ extension ClusterSnapshot {
         }
 
         // The topology names the nodes, and a latency map may divide them into groups.
-        names = scenario.overlay.nodeNames
+        names = scenario.topology.nodeNames
         names.groups = scenario.network.latencyMap?.namedGroups
     }
 }

@@ -10,7 +10,7 @@ extension WatchedRun {
     private var periods: PeriodLog { cluster.measurements.periods }
 
     /// The run so far in stretches, oldest first.
-    public var stretches: [Stretch] {
+    package var stretches: [Stretch] {
         let earlier = periods.ended.filter { !$0.isEmpty }.map { ended in
             Stretch(
                 scenario: ended.period.scenario, end: ended.end,

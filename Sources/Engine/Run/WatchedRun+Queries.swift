@@ -10,7 +10,7 @@ extension WatchedRun {
 
     /// Returns the spread of the values with these numbers, without those that no node has
     /// accepted.
-    public func spreads(of values: Range<Int>) -> [ValueSpread] {
+    package func spreads(of values: Range<Int>) -> [ValueSpread] {
         let ledger = cluster.measurements.ledger
         return values.clamped(to: 0..<ledger.valueCount).map(ValueID.init)
             .filter(ledger.isAccepted).map(cluster.spread)
@@ -37,7 +37,7 @@ extension WatchedRun {
 
     /// Returns the arrivals of `value` at the nodes; nil if no node has learned it, or if it is so
     /// old that its arrivals are no longer kept.
-    public func arrivals(of value: ValueID) -> ValueArrivals? {
+    package func arrivals(of value: ValueID) -> ValueArrivals? {
         var arrivals = cluster.watchLog.arrivals[value]
         arrivals?.messageCount = cluster.watchLog.costs.carrierCount(of: value)
         arrivals?.redundantCounts = cluster.watchLog.redundancy[value]
@@ -135,7 +135,7 @@ extension WatchedRun {
 
     /// Entry i has the numbers of messages that node i has sent and received. The counts start
     /// again when the topology, protocol, network or rate changes.
-    public var loads: [NodeLoad] { cluster.watchLog.loads }
+    package var loads: [NodeLoad] { cluster.watchLog.loads }
 }
 
 /// A message of a flood that has brought a value to a node which had it already.

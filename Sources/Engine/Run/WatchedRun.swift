@@ -6,9 +6,9 @@
 ///
 /// This file runs the cluster. Its extensions answer questions about the present moment: on values
 /// and nodes, on messages, on their trails, and on periods.
-public struct WatchedRun: Sendable {
+package struct WatchedRun: Sendable {
     /// The kind of event at which the run stops when the user steps through it.
-    public enum Milestone: Hashable, Sendable {
+    package enum Milestone: Hashable, Sendable {
         /// The next event of any kind.
         case event
         /// The next arrival of a message.
@@ -19,32 +19,32 @@ public struct WatchedRun: Sendable {
 
     /// A moment of a run: the clock and the number of events so far, since several events may be
     /// due at the same instant.
-    public struct Moment: Comparable, Hashable, Sendable {
+    package struct Moment: Comparable, Hashable, Sendable {
         /// The time on the clock.
-        public let instant: Instant
+        package let instant: Instant
         /// The number of events so far.
-        public let eventCount: Int
+        package let eventCount: Int
 
         /// Creates the moment at `instant` after `eventCount` events.
-        public init(instant: Instant, eventCount: Int) {
+        package init(instant: Instant, eventCount: Int) {
             self.instant = instant
             self.eventCount = eventCount
         }
 
         /// The moment before the first event.
-        public static let start = Moment(instant: .zero, eventCount: 0)
+        package static let start = Moment(instant: .zero, eventCount: 0)
 
-        public static func < (left: Moment, right: Moment) -> Bool {
+        package static func < (left: Moment, right: Moment) -> Bool {
             (left.instant, left.eventCount) < (right.instant, right.eventCount)
         }
     }
 
     /// A part of a run between two changes of topology, protocol, network or rate.
-    public struct Stretch: Hashable, Sendable {
+    package struct Stretch: Hashable, Sendable {
         /// The scenario at the end of the stretch.
-        public let scenario: Scenario
+        package let scenario: Scenario
         /// The end of the stretch. Its start is `statistics.since`.
-        public let end: Instant
+        package let end: Instant
         /// The statistics of its values, including what arrived or was sent after its end.
         package let statistics: RunFigures
     }
@@ -53,7 +53,7 @@ public struct WatchedRun: Sendable {
     private(set) var cluster: any WatchedCluster
 
     /// Creates a cluster at the start of `scenario`.
-    public init(_ scenario: Scenario) {
+    package init(_ scenario: Scenario) {
         var simulated = SimulatedCluster(scenario, isTraceMeasured: true, isObserved: true)
         simulated.recordLateDeliveries()
         cluster = simulated
@@ -87,31 +87,31 @@ public struct WatchedRun: Sendable {
     // MARK: Running
 
     /// The scenario at the start, without later changes.
-    public var scenario: Scenario { cluster.scenario }
+    package var scenario: Scenario { cluster.scenario }
 
     /// The scenario with all changes so far.
-    public var currentScenario: Scenario { cluster.current }
+    package var currentScenario: Scenario { cluster.current }
 
     /// The cluster's time.
-    public var now: Instant { cluster.now }
+    package var now: Instant { cluster.now }
 
     /// The present moment.
-    public var moment: Moment {
+    package var moment: Moment {
         Moment(instant: cluster.now, eventCount: cluster.eventCount)
     }
 
     package var hasRealNodes: Bool { cluster is RecordedCluster }
 
     /// The phase of the run.
-    public var phase: RunPhase { cluster.phase }
+    package var phase: RunPhase { cluster.phase }
 
     /// The digest of the trace so far.
-    public var digest: UInt64 { cluster.digest }
+    package var digest: UInt64 { cluster.digest }
 
     /// Runs all events that are due at `instant` or before, and moves the clock there.
     ///
     /// Does nothing if the run is finished.
-    public mutating func run(until instant: Instant) { cluster.run(until: instant) }
+    package mutating func run(until instant: Instant) { cluster.run(until: instant) }
 
     /// Runs the next event if it is due at `limit` or before; returns false if there is none.
     mutating func step(until limit: Instant) -> Bool { cluster.step(until: limit) }
@@ -131,17 +131,15 @@ public struct WatchedRun: Sendable {
         }
     }
 
-    /// Carries out a command at once; does nothing if the run is over. The attribute ranks this
-    /// method below its public overload, which takes a `ClusterCommand`.
-    @_disfavoredOverload
-    package mutating func apply(_ command: LiveCommand) {
+    /// Carries out a command at once; does nothing if the run is over.
+    package mutating func apply(_ command: ClusterCommand) {
         cluster.apply(command)
     }
 
     // MARK: Queries
 
     /// The report on the run so far.
-    public var report: RunReport {
+    package var report: RunReport {
         // A mistake in a protocol file ends the run before its time. The report must call such a
         // run partial, which it does for any phase but `.finished`.
         let hasFailed = protocolFailure != nil
@@ -164,12 +162,12 @@ public struct WatchedRun: Sendable {
 
     /// Returns the state that the dashboard draws. `newest` is the number of recent values whose
     /// spread it includes.
-    public func snapshot(newest: Int) -> ClusterSnapshot {
+    package func snapshot(newest: Int) -> ClusterSnapshot {
         cluster.snapshot(newest: newest)
     }
 
     /// The latest events.
-    public var journal: Journal { cluster.watchLog.journal }
+    package var journal: Journal { cluster.watchLog.journal }
 
     // MARK: Protocol files
 
@@ -197,7 +195,7 @@ public struct WatchedRun: Sendable {
 
     /// Returns the approximate memory per value in a cluster of `nodeCount` nodes, in bytes,
     /// measured as the growth of a long run.
-    public static func bytesPerValue(nodeCount: Int) -> Int { 300 + nodeCount / 2 }
+    package static func bytesPerValue(nodeCount: Int) -> Int { 300 + nodeCount / 2 }
 
     /// Returns the approximate number of bytes that the run does not share with `previous`, an
     /// earlier state of it. O(values + nodes + messages in flight).

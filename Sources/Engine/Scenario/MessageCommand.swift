@@ -2,7 +2,7 @@
 ///
 /// Users give it to see how a protocol copes with one particular loss or reordering. If its message
 /// has not been sent yet, the simulation keeps the command until then.
-package struct MessageCommand: Hashable, Sendable {
+public struct MessageCommand: Hashable, Sendable {
     package enum Effect: Hashable, Sendable {
         case drop
         /// A copy follows the message after the link's mean latency, but at least 1 ms.

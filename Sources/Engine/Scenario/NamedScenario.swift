@@ -51,7 +51,7 @@ package struct NamedScenario: Hashable, Sendable {
     package static let blogHeap = NamedScenario(
         "blog-heap", "maelstrom-grid on the article's heap, a push to 5 random nodes every 5 s"
     ) {
-        $0.overlay = .heap
+        $0.topology = .heap
         $0.broadcastProtocol.antiEntropy = .push(every: .seconds(5), fanout: 5, relays: true)
     }
 
@@ -81,7 +81,7 @@ package struct NamedScenario: Hashable, Sendable {
     private static let frontier3d = NamedScenario(
         "frontier-3d", "challenge 3d with few messages: a hub with batches every 350 ms"
     ) {
-        $0.overlay = .star
+        $0.topology = .star
         $0.broadcastProtocol = BroadcastProtocol(
             .hub, batching: .every(.milliseconds(350), sendsEmpty: false))
     }
@@ -96,7 +96,7 @@ package struct NamedScenario: Hashable, Sendable {
     private static let lowLatency = NamedScenario(
         "low-latency", "each node sends to all others at once, and compares version vectors"
     ) {
-        $0.overlay = .total
+        $0.topology = .total
         var repair = AntiEntropy(.pushPullDigest, every: .seconds(1), fanout: 1)
         repair.usesVectors = true
         $0.broadcastProtocol = BroadcastProtocol(.direct, antiEntropy: repair)
@@ -138,7 +138,7 @@ package struct NamedScenario: Hashable, Sendable {
         $0.broadcastProtocol = BroadcastProtocol(rule)
 
         $0.nodeCount = 1_000
-        $0.overlay = GraphGenerator.randomRegular.overlay([20])
+        $0.topology = GraphGenerator.randomRegular.topology([20])
         $0.network.latency.meanMilliseconds = 50
         $0.network.delivery = .ideal
         $0.network.nodeBandwidth = 50_000_000

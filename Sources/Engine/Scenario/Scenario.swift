@@ -14,19 +14,17 @@ public struct Scenario: Hashable, Sendable {
     }
     /// The topology at the start: the links along which nodes disseminate values.
     ///
-    /// A random topology is drawn from the scenario's `seed`, which is copied into the overlay
-    /// whenever either is set. Any code that builds the graph from this overlay thus gets the run's
-    /// own graph, and two random overlays with different seeds compare as different.
-    package var overlay = Overlay.grid {
-        didSet { overlay = overlay.seeded(seed) }
+    /// A random topology is drawn from the scenario's `seed`, which is copied into the topology
+    /// whenever either is set. Any code that builds the graph from this topology thus gets the
+    /// run's own graph, and two random topologies with different seeds compare as different.
+    public var topology = ClusterTopology.grid {
+        didSet { topology = topology.seeded(seed) }
     }
     /// The protocol by which nodes spread values at the start.
     public var broadcastProtocol = BroadcastProtocol(.flood)
     /// True if nodes persist a client's value before they acknowledge it, and recover it after a
     /// crash.
     public var hasDurableNodes = false
-    /// True if a node that restarts after a crash does not tell the others, as in version 0.9.0.
-    package var hasLegacyRestarts = false
     /// The latency, loss and delivery of messages.
     public var network = NetworkModel()
     /// The operations of clients.
@@ -46,7 +44,7 @@ public struct Scenario: Hashable, Sendable {
     /// The seed of all random numbers in the run.
     public var seed: UInt64 = 42 {
         didSet {
-            overlay = overlay.seeded(seed)
+            topology = topology.seeded(seed)
             chooseNodesOfPercentageFaults()
         }
     }
@@ -70,7 +68,7 @@ public struct Scenario: Hashable, Sendable {
 
         self.init()
         self.nodeCount = nodeCount
-        clusterTopology = topology
+        self.topology = topology
         broadcastProtocol = `protocol`
         recovery = defaultRecovery
     }
@@ -78,14 +76,18 @@ public struct Scenario: Hashable, Sendable {
     /// Returns the scenario of `--preset name`, such as `frontier-3e`; nil for an unknown name.
     public static func preset(named name: String) -> Scenario? { NamedScenario.named(name) }
 
-    /// The topology at the start of the run.
+    /// The `topology` without this scenario's seed. A random topology is thus equal to the value
+    /// that was chosen, such as `.randomRegular()`.
     public var clusterTopology: ClusterTopology {
-        get { ClusterTopology(overlay) }
-        set { overlay = newValue.overlay }
+        get { topology.withDefaultSeed }
+        set { topology = newValue }
     }
 
     /// True if the run ends once the gossip has converged. A run without a time limit is
     /// open-ended: it goes on until it is stopped, even with `workload.isUntilConverged`.
+    ///
+    /// In such a run, only the nodes that are live at the end must have the value. In any other
+    /// run, the crashed nodes restart before the final reads.
     package var endsAtConvergence: Bool { workload.isUntilConverged && workload.timeLimit != nil }
 
     /// The commands that the cluster gets during the run; nil if there are none.
@@ -101,11 +103,6 @@ public struct Scenario: Hashable, Sendable {
         guard let timeLimit = workload.timeLimit else { return nil }
         return timeLimit + recovery
     }
-
-    /// True if only the nodes that are live at the end must have the value, as is normal in a run
-    /// that `endsAtConvergence`. In any other run, the crashed nodes restart before the final
-    /// reads.
-    package var convergesOnLiveNodes: Bool { endsAtConvergence && !workload.hasLegacyConvergence }
 
     /// True if clients send requests. With `--rate 0` they do not, unless the run spreads a single
     /// value until it converges, or its script broadcasts.

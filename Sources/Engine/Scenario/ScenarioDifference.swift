@@ -18,7 +18,7 @@ package struct ScenarioDifference: Hashable, Sendable {
     /// Creates the comparison for a change from `previous` to `present`.
     package init(from previous: Scenario, to present: Scenario) {
         var baseline = present
-        baseline.overlay = previous.overlay
+        baseline.topology = previous.topology
         baseline.network = previous.network
         baseline.broadcastProtocol = previous.broadcastProtocol
 
@@ -38,11 +38,11 @@ package struct ScenarioDifference: Hashable, Sendable {
     var onlyAddsAntiEntropy: Bool { addsAntiEntropyToSameRule && isEmpty }
 
     /// True if the topologies differ, even if only by an added or removed link.
-    package var changesTopology: Bool { scenarios.differs { $0.overlay } }
+    package var changesTopology: Bool { scenarios.differs { $0.topology } }
 
     /// True if the topologies still differ when their added and removed links are ignored, as a
     /// grid and a ring do.
-    package var replacesTopology: Bool { scenarios.differs { $0.overlay.base } }
+    package var replacesTopology: Bool { scenarios.differs { $0.topology.base } }
 
     package var changesBatches: Bool { scenarios.differs { $0.broadcastProtocol.batching } }
 }

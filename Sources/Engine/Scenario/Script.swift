@@ -5,7 +5,7 @@
 /// *resolves* them for itself, in `Scenario.scriptedCommands`:
 ///
 ///     as typed   a `ScriptCommand`, such as "kill 30 % of the nodes"
-///     resolved   a `LiveCommand`, which the cluster can carry out, such as "kill n2, n5 and n7"
+///     resolved   a `ClusterCommand`, which the cluster can carry out, such as "kill n2, n5 and n7"
 package struct Script: Hashable, Sendable {
     /// A command with its time. It is given after all events of that instant.
     package struct Step: Sendable {
@@ -63,7 +63,7 @@ package struct Script: Hashable, Sendable {
 }
 
 /// A command for the cluster of one run, with its time.
-package typealias TimedLiveCommand = (instant: Instant, command: LiveCommand)
+package typealias TimedLiveCommand = (instant: Instant, command: ClusterCommand)
 
 extension Scenario {
     /// The commands of the script, with the nodes and links that they have in this run. O(nodes)
@@ -87,14 +87,14 @@ extension Scenario {
     /// True if the script starts faults that the run treats as permanent after the last command.
     /// This applies only to a run that ends when its value has reached the live nodes.
     package var hasPermanentScriptedFaults: Bool {
-        guard convergesOnLiveNodes, let script else { return false }
+        guard endsAtConvergence, let script else { return false }
         return script.faultsPermanentAfter != nil && script.steps.contains(where: \.command.isFault)
     }
 
     /// Returns the script for a variant of this run with the same seed. Each resolved command is
     /// replaced by the result of `transform`, or left out if that is nil. The `text` stays that of
     /// the original, so the two scripts compare as equal although their steps may differ.
-    func script(transformedBy transform: (LiveCommand) -> LiveCommand?) -> Script? {
+    func script(transformedBy transform: (ClusterCommand) -> ClusterCommand?) -> Script? {
         var variant = script
         variant?.steps = scriptedCommands.compactMap { instant, command in
             transform(command).map { Script.Step(.fixed($0), at: instant) }

@@ -1,13 +1,13 @@
 /// A command of a `Script` as it was typed, before a run has chosen its nodes.
 ///
 /// For example, `kill 30%` crashes different nodes with each seed, and `restart` stands for as many
-/// `LiveCommand`s as the cluster has nodes. `resolved(in:)` makes these choices for one run.
+/// `ClusterCommand`s as the cluster has nodes. `resolved(in:)` makes these choices for one run.
 ///
 /// A `share` is a percentage of the nodes, such as that `30%`. The fault, links or nodes beside it
 /// name the nodes that were drawn for it during parsing. Resolving draws them again for the run.
 package enum ScriptCommand: Hashable, Sendable {
     /// A command that is the same in every run.
-    case fixed(LiveCommand)
+    case fixed(ClusterCommand)
     /// The broadcast that begins a run without a time limit, at the scenario's `defaultOrigin`.
     case firstBroadcast
     /// Adds or removes a link of a random topology. The seed decides whether the topology has that
@@ -23,7 +23,7 @@ package enum ScriptCommand: Hashable, Sendable {
     case resume(NodeGroup, share: FaultShare?)
 
     /// Returns the commands for a cluster that currently runs `scenario`.
-    package func resolved(in scenario: Scenario) -> [LiveCommand] {
+    package func resolved(in scenario: Scenario) -> [ClusterCommand] {
         let nodeCount = scenario.nodeCount
         func redrawn(_ share: FaultShare) -> FaultShare {
             share.drawn(of: nodeCount, seed: scenario.seed)
@@ -41,9 +41,9 @@ package enum ScriptCommand: Hashable, Sendable {
             return [.broadcast(at: scenario.defaultOrigin)]
 
         case .edit(let edit):
-            let edited = scenario.overlay.editing(edit, nodeCount: nodeCount)
+            let edited = scenario.topology.editing(edit, nodeCount: nodeCount)
             // A change carries no seed of its own: the scenario that adopts it puts its seed back.
-            return [.change(.overlay(edited.withDefaultSeed))]
+            return [.change(.topology(edited.withDefaultSeed))]
 
         case .strike(let parsedFault, let share):
             let fault = redrawn(share).applied(to: parsedFault)
@@ -55,10 +55,10 @@ package enum ScriptCommand: Hashable, Sendable {
             return links.isSelfLoop ? [] : [.healLinks(links)]
 
         case .restart(let named, let share):
-            return nodes(named, or: share).map(LiveCommand.restart)
+            return nodes(named, or: share).map(ClusterCommand.restart)
 
         case .resume(let named, let share):
-            return nodes(named, or: share).map(LiveCommand.resume)
+            return nodes(named, or: share).map(ClusterCommand.resume)
         }
     }
 

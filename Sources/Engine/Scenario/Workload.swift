@@ -39,9 +39,6 @@ public struct Workload: Hashable, Sendable {
     /// True if clients broadcast a single value, at a random live node, and the run ends as soon as
     /// the gossip has converged or died out. The rate is then ignored.
     package var isUntilConverged = false
-    /// True if a run until convergence treats faults as version 0.7.0 did: the value may start at a
-    /// node that is down, and all nodes restart for the verdict.
-    package var hasLegacyConvergence = false
     /// The payload size of a value in bytes, in addition to its number.
     package var valueSize = 0
     /// True if every client reads once more after a quiet time. Otherwise, the run ends with the
@@ -68,7 +65,7 @@ public struct Workload: Hashable, Sendable {
     // MARK: Pace
 
     /// A schedule by which clients broadcast, instead of sending requests at random times.
-    package enum Pace: Hashable, Sendable {
+    public enum Pace: Hashable, Sendable {
         /// One value at a time, with this pause after it has reached every node.
         case pauseAfterSpread(TimeSpan)
         /// Values at this fixed interval.

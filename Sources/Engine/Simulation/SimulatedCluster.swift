@@ -83,7 +83,7 @@ struct SimulatedCluster: Sendable {
         }
     }
 
-    mutating func apply(_ command: LiveCommand) { simulation.apply(command, &nodes) }
+    mutating func apply(_ command: ClusterCommand) { simulation.apply(command, &nodes) }
 
     /// Returns the states of all values, as a `ValueSurvey` finds them.
     ///
@@ -119,12 +119,12 @@ struct SimulatedCluster: Sendable {
 
     mutating func takeTrace() -> [TimedEvent] { simulation.trace.take() }
 
-    mutating func drainTrace(to receiver: (RunEvent, Instant) -> Void) {
+    mutating func drainTrace(to receiver: (TraceEvent, Instant) -> Void) {
         simulation.trace.drain(to: receiver)
     }
 
     /// Does the same as `run(until:)`, and gives the trace to `receiver` step by step.
-    mutating func run(until instant: Instant, _ receiver: (RunEvent, Instant) -> Void) {
+    mutating func run(until instant: Instant, _ receiver: (TraceEvent, Instant) -> Void) {
         repeat { drainTrace(to: receiver) } while step(until: instant)
         moveClock(to: instant)
     }

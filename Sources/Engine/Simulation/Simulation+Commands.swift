@@ -1,7 +1,7 @@
 /// The commands that a user or a script gives to a running simulation.
 extension Simulation {
     /// Carries out a command immediately; ignored if the run is over.
-    mutating func apply(_ command: LiveCommand, _ nodes: inout some ClusterNodes) {
+    mutating func apply(_ command: ClusterCommand, _ nodes: inout some ClusterNodes) {
         guard phase != .finished else { return }
         switch command {
         case .broadcast(let node):
@@ -56,16 +56,18 @@ extension Simulation {
 
     // MARK: Changes of settings
 
-    private mutating func changeScenario(_ change: LiveChange, _ nodes: inout some ClusterNodes) {
+    private mutating func changeScenario(_ change: ScenarioChange, _ nodes: inout some ClusterNodes)
+    {
         let previousProtocol = currentScenario.broadcastProtocol
         updateScenario(with: change)
         putIntoEffect(change, &nodes)
         adaptConvergenceTests(previousProtocol: previousProtocol)
     }
 
-    private mutating func putIntoEffect(_ change: LiveChange, _ nodes: inout some ClusterNodes) {
+    private mutating func putIntoEffect(_ change: ScenarioChange, _ nodes: inout some ClusterNodes)
+    {
         switch change {
-        case .overlay, .broadcastProtocol:
+        case .topology, .broadcastProtocol:
             notifyNodes(&nodes)
         case .network(let model):
             precondition(

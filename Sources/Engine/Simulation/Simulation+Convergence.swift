@@ -96,9 +96,8 @@ extension Simulation {
         let live = (0..<initialScenario.nodeCount).lazy.filter { states[$0] != .down }
 
         // With all nodes down, the value would count as complete although no node holds it. Give
-        // no verdict then, except in the replay of an old run, which must end as it did.
-        let isLegacyReplay = !initialScenario.convergesOnLiveNodes
-        if live.isEmpty && !isLegacyReplay { return nil }
+        // no verdict then.
+        if live.isEmpty { return nil }
 
         let isComplete = live.allSatisfy { holdings.contains(value, at: NodeID($0)) }
 
@@ -168,7 +167,7 @@ extension Simulation {
 
     /// Returns the ending of a run whose only value can get no further because of faults; nil if
     /// the value may still spread or has reached all live nodes. Without this test, a broken line
-    /// would run for 50,000 rounds. It applies only to a run that `convergesOnLiveNodes`.
+    /// would run for 50,000 rounds. It applies only to a run that `endsAtConvergence`.
     ///
     /// The value has died out if no node holds it. The ending is `.unreachable` if its holders
     /// cannot pass it on. The numbered steps are the ways in which the value may still spread.
@@ -176,7 +175,7 @@ extension Simulation {
         // Until its client has the reply, the value may not have reached its first node.
         let isBroadcastUnanswered = clients.openExtraOperationCount > 0
         let hasHadFault = workCounts.faultChangeCount > 0
-        guard initialScenario.convergesOnLiveNodes, hasHadFault, !isBroadcastUnanswered else {
+        guard initialScenario.endsAtConvergence, hasHadFault, !isBroadcastUnanswered else {
             return nil
         }
 

@@ -44,8 +44,6 @@ extension Simulation {
             now: now, broadcastProtocol: currentScenario.broadcastProtocol, nodes: nodes.all,
             nodeStates: outages.states, roundLength: roundLength, isObserved: trace.isObserved,
             messagesInFlight: { messagesInFlight().messages.map(\.message) },
-            // With `--legacy-convergence`, the results include the nodes that are down.
-            countsDownNodes: initialScenario.workload.hasLegacyConvergence,
             dormantNodes: reportedDormantNodes,
             // The groups of live nodes that can reach each other, once no fault is due to end.
             permanentComponents: { areFaultsPermanent ? liveComponents() : nil },
@@ -76,17 +74,17 @@ extension Simulation {
         // A protocol file may never read its neighbours. Then take the links that it has used, if
         // they have settled into a known topology other than the complete one.
         if broadcastProtocol.fileIgnoresTopology {
-            let usedOverlay = trace.watchLog.usedLinks?.sparseOverlay(at: now)
-            return usedOverlay?.neighbors(nodeCount: currentScenario.nodeCount)
+            let usedTopology = trace.watchLog.usedLinks?.sparseTopology(at: now)
+            return usedTopology?.neighbors(nodeCount: currentScenario.nodeCount)
         }
 
         let followsTopology = broadcastProtocol.routing == .scenarioTopology
-        guard followsTopology, currentScenario.overlay != .total else { return nil }
+        guard followsTopology, currentScenario.topology != .total else { return nil }
 
         // In a mesh, such as GossipSub's, two peers send to each other even if the topology links
         // them in only one direction.
         let addsWaysBack =
-            broadcastProtocol.traits.sending.hasMesh && !currentScenario.overlay.isUndirected
+            broadcastProtocol.traits.sending.hasMesh && !currentScenario.topology.isUndirected
         return addsWaysBack ? neighborLists.undirected.map(Array.init) : neighborLists
     }
 }

@@ -99,7 +99,7 @@ extension Simulation: NodeHost {
         // Let the error message mention that the topology has changed during the run.
         var failure = failure
         let hasNewNeighbors =
-            currentScenario.overlay != initialScenario.overlay
+            currentScenario.topology != initialScenario.topology
             && !currentScenario.broadcastProtocol.fileIgnoresTopology
         if hasNewNeighbors { failure.noteNewNeighbors() }
 

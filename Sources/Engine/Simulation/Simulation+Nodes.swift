@@ -126,11 +126,8 @@ extension Simulation {
         return spread
     }
 
-    /// True if a node tells the others when it has restarted. `hasLegacyRestarts` turns this off,
-    /// to replay a run that was stored by version 0.9.0.
-    private var announcesRestarts: Bool {
-        currentScenario.broadcastProtocol.announcesRestarts && !initialScenario.hasLegacyRestarts
-    }
+    /// True if a node tells the others when it has restarted.
+    private var announcesRestarts: Bool { currentScenario.broadcastProtocol.announcesRestarts }
 
     private mutating func scheduleEndOfDormancy(of node: NodeID) {
         queue.insert(.endOfDormancy(node), at: now + Self.dormancyDuration)

@@ -8,7 +8,7 @@ extension Simulation {
     private var followsLinks: Bool {
         let broadcastProtocol = currentScenario.broadcastProtocol
         let usesGivenTopology = broadcastProtocol.routing == .scenarioTopology
-        guard usesGivenTopology, currentScenario.overlay != .total else { return false }
+        guard usesGivenTopology, currentScenario.topology != .total else { return false }
 
         // The repair of losses, as by anti-entropy, ignores the links, unless the protocol is set
         // to gossip only with neighbours.
@@ -120,7 +120,7 @@ extension Simulation {
     var areFaultsPermanent: Bool {
         let hasHadFault = workCounts.faultChangeCount > 0
         let isNemesisOff = currentScenario.nemesis.families.isEmpty
-        return initialScenario.convergesOnLiveNodes && hasHadFault && isNemesisOff
+        return initialScenario.endsAtConvergence && hasHadFault && isNemesisOff
             && faults.active.allSatisfy(isPermanent)
     }
 
@@ -158,7 +158,7 @@ extension Simulation {
     /// These faults are still in the queue and may choose nodes at random, so a copy of the
     /// simulation carries them out.
     func nodesFailingAtStart(_ nodes: some ClusterNodes) -> NodeSet {
-        guard initialScenario.convergesOnLiveNodes, initialScenario.hasFaults else {
+        guard initialScenario.endsAtConvergence, initialScenario.hasFaults else {
             return NodeSet()
         }
 
@@ -188,7 +188,7 @@ extension Simulation {
     /// - The gossip has died out while a node is paused for good. (If the pause is due to end
     ///   anyway, it is merely ended early.)
     var keepsFaultsForFinalReads: Bool {
-        guard initialScenario.convergesOnLiveNodes else { return false }
+        guard initialScenario.endsAtConvergence else { return false }
         if outages.states.contains(.down) { return true }
         if convergence.ending == .unreachable { return true }
         return convergence.ending == .diedOut && areFaultsPermanent

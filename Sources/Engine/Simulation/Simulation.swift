@@ -1,7 +1,8 @@
 /// The discrete-event simulation of everything around the nodes: clock, network, faults and
 /// clients. After `start`, each `step` takes the earliest `PendingEvent`, moves `now` to its time,
-/// and handles it. A handler may queue further events, and records what has happened as `RunEvent`s
-/// in `trace`. A run goes through three phases: clients operate, nodes recover, and it is finished.
+/// and handles it. A handler may queue further events, and records what has happened as
+/// `TraceEvent`s in `trace`. A run goes through three phases: clients operate, nodes recover, and
+/// it is finished.
 ///
 /// The simulation is the host of the nodes: it stores their values and links, and performs their
 /// effects immediately. The nodes themselves are a separate value, a `ClusterNodes`, which the
@@ -255,7 +256,7 @@ struct Simulation: Sendable {
     @inline(__always)
     mutating func countMessages(_ count: Int) { messageCount += count }
 
-    mutating func record(_ event: RunEvent) { trace.record(event, at: now) }
+    mutating func record(_ event: TraceEvent) { trace.record(event, at: now) }
 
     /// Buffers the trace from now on, and frees what was measured. The run stays the same.
     mutating func stopMeasuring() {
@@ -298,12 +299,12 @@ struct Simulation: Sendable {
     // MARK: Settings
 
     /// Changes a setting of `currentScenario`, and keeps `links` in step with its topology.
-    mutating func updateScenario(with change: LiveChange) {
-        let previousOverlay = currentScenario.overlay
+    mutating func updateScenario(with change: ScenarioChange) {
+        let previousTopology = currentScenario.topology
         change.apply(to: &currentScenario)
         record(.changed(change))
 
-        if currentScenario.overlay != previousOverlay {
+        if currentScenario.topology != previousTopology {
             // The messages of a flood may travel in a `RelayBatch`, which keeps the links with
             // which it began. Close it, so that later messages take the new links.
             relayBatches.close()
@@ -314,11 +315,12 @@ struct Simulation: Sendable {
     private mutating func buildLinks() {
         if hasRealNodes { return }
         connectionHistory.recordChange()
-        links = AdjacencyList(currentScenario.overlay, nodeCount: currentScenario.nodeCount)
+        links = AdjacencyList(currentScenario.topology, nodeCount: currentScenario.nodeCount)
 
         guard trace.isObserved else { return }
         let nodeCount = currentScenario.nodeCount
-        let hasImplicitLinks = currentScenario.overlay.isImplicitCompleteGraph(nodeCount: nodeCount)
+        let hasImplicitLinks = currentScenario.topology.isImplicitCompleteGraph(
+            nodeCount: nodeCount)
         neighborLists = hasImplicitLinks ? Array(repeating: [], count: nodeCount) : links.lists
     }
 }

@@ -35,7 +35,7 @@ struct TraceRecorder: Sendable {
         if isObserved, scenario.broadcastProtocol.fileIgnoresTopology,
             scenario.nodeCount <= UsedLinks.maxNodes
         {
-            watchLog.usedLinks = UsedLinks(nodeCount: scenario.nodeCount, overlay: nil)
+            watchLog.usedLinks = UsedLinks(nodeCount: scenario.nodeCount, topology: nil)
         }
     }
 
@@ -51,7 +51,7 @@ struct TraceRecorder: Sendable {
     /// measurements stay shared with the original, and are thus never copied.
     mutating func beginDryRun() { isMeasured = false }
 
-    mutating func record(_ event: RunEvent, at now: Instant) {
+    mutating func record(_ event: TraceEvent, at now: Instant) {
         digest.fold(event, at: now)
         guard isMeasured else { return buffer(event, at: now) }
         measurements.fold(event, at: now)
@@ -60,7 +60,7 @@ struct TraceRecorder: Sendable {
 
     /// Records a crash. `holdings` must still have the values of the crashed nodes.
     mutating func recordCrash(of nodes: NodeSet, _ holdings: Holdings, at now: Instant) {
-        let event = RunEvent.nodes(nodes, .killed)
+        let event = TraceEvent.nodes(nodes, .killed)
         digest.fold(event, at: now)
         guard isMeasured else { return buffer(event, at: now) }
         measurements.crash(nodes, at: now, holdings)
@@ -69,8 +69,8 @@ struct TraceRecorder: Sendable {
 
     // MARK: Frequent events
 
-    // These methods do the work of `record` with plain numbers, because creating a `RunEvent` costs
-    // more than handling the event.
+    // These methods do the work of `record` with plain numbers, because creating a `TraceEvent`
+    // costs more than handling the event.
 
     mutating func recordSending(
         of message: QueuedMessage, _ content: Message.Content, at now: Instant
@@ -224,7 +224,7 @@ struct TraceRecorder: Sendable {
     // MARK: The buffer
 
     @inline(never)
-    private mutating func buffer(_ event: RunEvent, at now: Instant) {
+    private mutating func buffer(_ event: TraceEvent, at now: Instant) {
         buffered.append(TimedEvent(instant: now, event: event))
     }
 
@@ -234,7 +234,7 @@ struct TraceRecorder: Sendable {
     }
 
     /// Passes the buffered events to `receiver`, and keeps their storage for the next ones.
-    mutating func drain(to receiver: (RunEvent, Instant) -> Void) {
+    mutating func drain(to receiver: (TraceEvent, Instant) -> Void) {
         guard !buffered.isEmpty else { return }
         for next in buffered { receiver(next.event, next.instant) }
         buffered.removeAll(keepingCapacity: true)

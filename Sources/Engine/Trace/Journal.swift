@@ -14,9 +14,9 @@
 ///
 /// A *plain push* is a message that disseminates a single value. The *header* of a message is its
 /// number, time, sender and receiver.
-public struct Journal: Sendable {
+package struct Journal: Sendable {
     /// The subject of an event.
-    public enum Kind: Int, CaseIterable, Hashable, Sendable {
+    package enum Kind: Int, CaseIterable, Hashable, Sendable {
         /// Beginnings and ends of faults, changes in the state of nodes, and phases of the run.
         case faults
         /// Changes of settings, such as the topology, the protocol or the network.
@@ -32,7 +32,7 @@ public struct Journal: Sendable {
     }
 
     /// The maximum number of events kept of each kind.
-    public static let capacity = 1_000
+    package static let capacity = 1_000
 
     /// An event in compact form. Frequent events are plain numbers, which are fast to store and to
     /// copy into a checkpoint.
@@ -56,16 +56,16 @@ public struct Journal: Sendable {
     /// The contents of the messages in `notes`, except for plain pushes.
     private var contents = MessageStore()
     /// The events that have no compact form.
-    private var otherEvents = Slots<RunEvent>()
+    private var otherEvents = Slots<TraceEvent>()
     /// The number of events so far, including those that are no longer kept.
-    public private(set) var eventCount = 0
+    package private(set) var eventCount = 0
 
     /// Creates an empty journal.
-    public init() {}
+    package init() {}
 
     // MARK: Recording
 
-    mutating func fold(_ event: RunEvent, at instant: Instant) {
+    mutating func fold(_ event: TraceEvent, at instant: Instant) {
         switch event {
         case .sent(let message):
             recordSending(
@@ -81,7 +81,7 @@ public struct Journal: Sendable {
     }
 
     // The simulation records its frequent events through the next three methods, which saves
-    // creating a `RunEvent`. They ignore the content field of a `header`.
+    // creating a `TraceEvent`. They ignore the content field of a `header`.
 
     @inline(__always)
     mutating func recordSending(
@@ -177,7 +177,7 @@ public struct Journal: Sendable {
     }
 
     private func expand(_ note: Note) -> NumberedEvent {
-        let event: RunEvent =
+        let event: TraceEvent =
             switch note.event {
             case .sent(let message): .sent(restoreContent(of: message))
             case .delivered(let message): .delivered(restoreContent(of: message))
@@ -214,9 +214,9 @@ package struct NumberedEvent: Hashable, Sendable {
     /// The number of events before it.
     package let number: Int
     package let instant: Instant
-    package let event: RunEvent
+    package let event: TraceEvent
 
-    package init(number: Int, instant: Instant, event: RunEvent) {
+    package init(number: Int, instant: Instant, event: TraceEvent) {
         self.number = number
         self.instant = instant
         self.event = event

@@ -33,7 +33,7 @@ package struct MessageLog: Sendable {
 
     // MARK: Recording
 
-    package mutating func fold(_ event: RunEvent, number eventNumber: Int, at instant: Instant) {
+    package mutating func fold(_ event: TraceEvent, number eventNumber: Int, at instant: Instant) {
         switch event {
         case .sent(let message): recordSending(of: message, event: eventNumber)
         case .delivered(let message): recordDelivery(of: message.number, at: instant)

@@ -25,7 +25,7 @@ struct TraceDigest: Hashable, Sendable {
 
     var value: UInt64 { state ^ deliverySum }
 
-    mutating func fold(_ event: RunEvent, at instant: Instant) {
+    mutating func fold(_ event: TraceEvent, at instant: Instant) {
         switch event {
         case .sent(let message):
             foldSending(
@@ -210,12 +210,9 @@ extension TraceDigest: TraceEventWriter {
     private static var endOfList: Int { -1 }
 
     /// Adds a rare event: its time, its name and its fields.
-    private mutating func foldRareEvent(_ event: RunEvent, at instant: Instant) {
+    private mutating func foldRareEvent(_ event: TraceEvent, at instant: Instant) {
         fold(UInt64(truncatingIfNeeded: instant.microseconds))
         fold(event.name)
-
-        // `writeMembers` would only approximate some changes, such as a custom topology.
-        if case .changed(let change) = event { return foldChange(change) }
         event.writeMembers(to: &self)
     }
 
@@ -246,11 +243,11 @@ extension TraceDigest: TraceEventWriter {
         for fault in faults { fold("\(fault)") }
     }
 
-    mutating func write(_ key: String, _ change: ScenarioChange) { foldChange(LiveChange(change)) }
+    mutating func write(_ key: String, _ change: ScenarioChange) { foldChange(change) }
 
-    private mutating func foldChange(_ change: LiveChange) {
+    private mutating func foldChange(_ change: ScenarioChange) {
         switch change {
-        case .overlay(let overlay): fold(overlay.name)
+        case .topology(let topology): fold(topology.name)
         case .broadcastProtocol(let broadcastProtocol): foldProtocol(broadcastProtocol)
         case .network(let network):
             fold(network.latency.distribution.rawValue)

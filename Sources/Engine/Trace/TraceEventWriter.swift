@@ -3,7 +3,7 @@
 /// The *members* are the named fields of the event's line in a trace file. The writer gets one call
 /// per member, in the order in which the line lists them. When a node learns a value, for example,
 /// the keys are `node`, `value` and `from`.
-public protocol TraceEventWriter {
+package protocol TraceEventWriter {
     /// Writes a number, or null.
     mutating func write(_ key: String, _ number: Int?)
     /// Writes a string.

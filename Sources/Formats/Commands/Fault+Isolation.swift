@@ -33,7 +33,7 @@ extension Fault {
     }
 }
 
-extension [LiveCommand] {
+extension [ClusterCommand] {
     /// Returns the `isolationNote` of the first command that has one.
     package func isolationNote(in scenario: Scenario) -> String? {
         for case .strike(let fault) in self {

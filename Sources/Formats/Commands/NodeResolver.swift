@@ -41,8 +41,8 @@ package struct NodeResolver: Sendable {
     private let seed: UInt64
 
     package init(_ scenario: Scenario) {
-        let names = scenario.overlay.names
-        let displayNames = scenario.overlay.nodeNames.list
+        let names = scenario.topology.names
+        let displayNames = scenario.topology.nodeNames.list
         // If a graph has labels but no names, its display names serve as both.
         self.init(
             nodeCount: scenario.nodeCount, groups: scenario.network.latencyMap?.namedGroups,
@@ -374,20 +374,9 @@ package struct NodeResolver: Sendable {
         // A position beyond the last node has no name, and stays as it is.
         let endNames = indices.map { names.indices.contains($0) ? names[$0] : "n\($0)" }
 
-        // The line should stay readable for release 0.7.0. That release refuses the range between
-        // nodes called `n3` and `n2` as descending, but accepts it as literals: `%6E3-%6E2`.
-        let looksDescending = Self.looksLikeDescendingRange(endNames)
-
         let encodedNames = endNames.map { name in
-            let needsLiteral = looksDescending || isReserved(name)
-            return needsLiteral ? name.percentEncodedAsLiteral : name.percentEncoded()
+            isReserved(name) ? name.percentEncodedAsLiteral : name.percentEncoded()
         }
         return encodedNames.joined(separator: "-")
-    }
-
-    /// Returns true if both names look like positions, and the first is higher: `["n3", "n2"]`.
-    private static func looksLikeDescendingRange(_ endNames: [String]) -> Bool {
-        let apparentIndices = endNames.compactMap { position($0[...]) }
-        return apparentIndices.count == 2 && apparentIndices[0] > apparentIndices[1]
     }
 }

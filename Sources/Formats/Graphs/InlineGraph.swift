@@ -74,7 +74,7 @@ enum InlineGraph {
 
     /// Parses a word such as `graph:path:a/b/c:0-1/1-2`. Throws a `ValidationError` that says what
     /// is expected.
-    static func overlay(in text: Substring) throws -> Overlay {
+    static func topology(in text: Substring) throws -> ClusterTopology {
         let parts = text.pieces(between: ":")
         guard parts.count == 4 else {
             throw ValidationError(
@@ -89,7 +89,7 @@ enum InlineGraph {
         if let node = graph.neighbors.firstIndex(where: { Set($0).count < $0.count }) {
             throw ValidationError("node \(node) has a link twice: leave one out")
         }
-        return Overlay(graph, name: name)
+        return ClusterTopology(graph, name: name)
     }
 
     /// Parses NODES: `3` or `a/b=label/c==0.5=2`.

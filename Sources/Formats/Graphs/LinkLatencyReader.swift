@@ -23,19 +23,19 @@ struct LinkLatencyReader {
     let graph: TopologyGraph
     let file: String
     /// The topology as it was read, without later edits.
-    private let overlay: Overlay
-    var metadata: GraphMetadata { overlay.metadata }
+    private let topology: ClusterTopology
+    var metadata: GraphMetadata { topology.metadata }
 
-    /// Nil unless `overlay` was read from a file.
-    init?(_ overlay: Overlay) {
-        guard let given = overlay.givenGraph else { return nil }
+    /// Nil unless `topology` was read from a file.
+    init?(_ topology: ClusterTopology) {
+        guard let given = topology.givenGraph else { return nil }
         // A graph can also be given as a word on the command line. It then has no file format.
-        let wasReadFromFile = overlay.metadata.format != nil
+        let wasReadFromFile = topology.metadata.format != nil
         guard wasReadFromFile else { return nil }
 
         graph = given.graph
         file = given.name
-        self.overlay = overlay.base
+        self.topology = topology.base
     }
 
     /// The values of `--link-latency` that the file allows.
@@ -156,8 +156,8 @@ struct LinkLatencyReader {
     private func badValueError(
         _ value: GraphMetadata.LinkValue, columnName: String, isAmbiguous: Bool
     ) -> ValidationError {
-        let source = overlay.nodeNames[value.source].quotedExcerpt
-        let target = overlay.nodeNames[value.target].quotedExcerpt
+        let source = topology.nodeNames[value.source].quotedExcerpt
+        let target = topology.nodeNames[value.target].quotedExcerpt
         let problem =
             isAmbiguous
             ? "which \(LatencyNumber.ambiguityMessage(for: value.text[...]))"

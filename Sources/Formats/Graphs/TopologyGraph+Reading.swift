@@ -34,7 +34,8 @@ extension TopologyGraph {
         var builder: GraphBuilder
         let format: GraphFormat
         let graph: TopologyGraph
-        let bytes = Array(text.utf8).withPlainLineBreaks
+        // A graph that was copied from Markdown may still have its fence of backticks.
+        let bytes = Array(text.utf8).withPlainLineBreaks.withoutCodeFence
         do throws(GraphFileError) {
             (builder, format) = try parse(bytes, as: givenFormat)
             graph = try builder.finish()
@@ -64,11 +65,6 @@ extension TopologyGraph {
     private static func parse(
         _ bytes: [UInt8], as givenFormat: GraphFormat?
     ) throws(GraphFileError) -> (builder: GraphBuilder, format: GraphFormat) {
-        // The backticks would pass for a title and a node.
-        if bytes.starts(with: "```".utf8) {
-            throw GraphFileError("it is a block of Markdown: delete the lines with '```'", line: 1)
-        }
-
         let format = if let givenFormat { givenFormat } else { try GraphFormat(of: bytes) }
         switch format {
         case .dot: return (try DOTParser.parse(bytes), format)

@@ -54,7 +54,7 @@ extension BuiltInNames {
     private static func description(of name: String) -> String? {
         // A topology with wrong parameters or edits, such as `grid+x`, is answered with its error.
         do {
-            if Overlay.isFilelessTopology(name) { _ = try Overlay.parse(name) }
+            if ClusterTopology.isFilelessTopology(name) { _ = try ClusterTopology.parse(name) }
         } catch {
             return "'\(name)' is not a valid topology: \(error)"
         }
@@ -84,7 +84,7 @@ extension BuiltInNames {
         if let preset = NamedScenario.all.first(where: { $0.name == name }) {
             return preset.summary
         }
-        if let overlay = try? Overlay.parse(name) { return overlay.summary }
+        if let topology = try? ClusterTopology.parse(name) { return topology.summary }
 
         // A protocol may be spelled loosely, or be called by a name that the list does not show.
         let listed = Setting.builtInProtocols.first {

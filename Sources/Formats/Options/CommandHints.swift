@@ -75,7 +75,7 @@ enum CommandHints {
         if word == "export" {
             // Many things can be exported, and a file may contain any of them.
             let arguments = Array(words.dropFirst())
-            guard let subject = arguments.first, Overlay.isFilelessTopology(subject) else {
+            guard let subject = arguments.first, ClusterTopology.isFilelessTopology(subject) else {
                 return nil
             }
             return ". Try: " + commandLine("gossip-lab topology", with: arguments, in: program)

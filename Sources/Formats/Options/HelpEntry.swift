@@ -5,7 +5,7 @@ import Text
 ///
 ///     list [<kind>]             List topologies, protocols, presets or courses.
 package struct HelpEntry: Sendable {
-    /// All spellings, such as `--runs` and `--seeds`; empty unless it is an option.
+    /// All spellings, such as `--output` and `-o`; empty unless it is an option.
     var optionNames: [String] = []
     /// The usual spelling with its value: `--runs <n>`.
     package private(set) var label: String

@@ -25,7 +25,7 @@ struct OptionNameGuesser {
         "--fanout": "f peers",
         "--gossip-peers neighbors": "neighbors neighbours",
         "--rumor-counter": "k counter",
-        "--runs": "run repeat repeats trials iterations",
+        "--runs": "run seeds repeat repeats trials iterations",
         "--format json": "json",
         "--format ndjson": "json ndjson",
         "--format csv": "csv",
@@ -127,6 +127,10 @@ struct OptionNameGuesser {
         }
         if word == "size", shownNames.contains("value-size") {
             return "Did you mean '--node-count' or '--value-size'?"
+        }
+
+        if word.trimmingPrefix("no-").hasPrefix("legacy-") {
+            return "The simulator has only today's models: leave it out."
         }
 
         let runsSimulation = shownNames.contains("do")

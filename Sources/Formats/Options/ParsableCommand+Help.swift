@@ -27,8 +27,7 @@ extension ParsableCommand {
 
     /// Returns the help that `arguments` ask for; nil if they ask for none.
     static func help(requestedBy arguments: [String]) -> String? {
-        let fullHelpOptions = ["--help-all", "--help-hidden"]
-        let helpOptions = fullHelpOptions + ["--help", "-h"]
+        let helpOptions = ["--help-all", "--help", "-h"]
         let words = arguments.prefix { $0 != "--" }
 
         let isHelpCommand = !subcommandNames.isEmpty && words.first == "help"
@@ -42,7 +41,7 @@ extension ParsableCommand {
         // After 'help', even an option can be the subject: 'help --fault'.
         if isHelpCommand, subject == nil { subject = otherWords.first }
 
-        let wantsFullPage = words.contains(where: fullHelpOptions.contains)
+        let wantsFullPage = words.contains("--help-all")
         return help(on: subject, isHelpCommand: isHelpCommand, wantsFullPage: wantsFullPage)
     }
 

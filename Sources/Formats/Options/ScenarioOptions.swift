@@ -19,7 +19,7 @@ package import Engine
 /// - `Graphs`: graph files (`TopologyGraph+Reading.swift`).
 /// - `LatencyMaps`: files with the latencies between groups of nodes (`LatencyMapParser`).
 /// - `Tables`: the splitting of all tables into rows and fields (`TableReader`).
-/// - `Compatibility`: the behaviour of earlier releases, for their files (`LegacyModel`).
+/// - `Migration`: the step that brings stored files into today's form (`Migration`).
 /// - `Units`: the units that files name in headings, titles and comments (`UnitMention`).
 /// - `Text`: quoting, escaping, and the parsing of option values (`OptionText`).
 package struct ScenarioOptions: ParsableArguments, CustomReflectable {
@@ -33,8 +33,6 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
     }
 
     package internal(set) var given = GivenSettings()
-    /// True if a bare word, such as `heap` for `--topology heap`, stood for one of the settings.
-    private(set) var hasBareWords = false
     /// True for two built-in protocols, as in `--protocol flood --dissemination plumtree`.
     private var hasTwoProtocols = false
 
@@ -108,7 +106,6 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
             throw Self.conflictError(between: earlier, and: value, raceCommand: race)
         }
         given = given.adding(new)
-        hasBareWords = true
     }
 
     /// Returns an error such as "'grid' and 'heap' both choose the topology: leave one out, or

@@ -42,7 +42,7 @@ package struct Contenders: Hashable, Sendable {
         allowsNoTimeLimit: Bool = false
     ) throws {
         let arguments = try RaceArguments(arguments, program: program)
-        let base = commands == nil ? Scenario() : .dashboardBase
+        let base = Scenario().base(forCommands: commands, given: arguments.commonSettings)
         let contenders = try Self.readContenders(in: arguments, base: base)
         try Self.checkCommonOptionsApply(in: arguments, to: contenders)
 
@@ -85,7 +85,7 @@ package struct Contenders: Hashable, Sendable {
             try ParsedContender.read($0, common: common, base: base)
         }
 
-        let possibleSizes = contenders.filter { $0.name != nil }.map(\.scenario.overlay.nodeCounts)
+        let possibleSizes = contenders.filter { $0.name != nil }.map(\.scenario.topology.nodeCounts)
         let fixedSize = possibleSizes.first { $0.lowerBound == $0.upperBound }
         guard let size = fixedSize?.lowerBound else { return contenders }
 
@@ -93,7 +93,7 @@ package struct Contenders: Hashable, Sendable {
         let sizeOption = RaceArguments.Option(words: ["--node-count", "\(size)"])
         return try contenders.map { contender in
             let scenario = contender.scenario
-            let canTakeSize = contender.name != nil && scenario.overlay.nodeCounts.contains(size)
+            let canTakeSize = contender.name != nil && scenario.topology.nodeCounts.contains(size)
             guard canTakeSize, scenario.nodeCount != size else { return contender }
             return try ParsedContender.read(
                 contender.word, common: [sizeOption] + common, base: base)

@@ -76,8 +76,8 @@ struct ParsedContender {
             ownOptionNames = ["--topology"]
             scenario = try base.applying(commonWords + ["--topology", word])
             // `heap` is its own name. A file with a graph goes by the title of its topology.
-            let isNamed = Overlay.named(word) != nil
-            name = isNamed ? word : scenario.overlay.title
+            let isNamed = ClusterTopology.named(word) != nil
+            name = isNamed ? word : scenario.topology.title
             if isNamed { ownSettings = try GivenSettings(arguments: ["--topology", word]) }
         case .scenarioFile:
             let json = try Self.json(inFileAt: word)
@@ -86,7 +86,7 @@ struct ParsedContender {
 
             // A race needs only the scenario, so a session that cannot be read is no error.
             let stored = try? Session(fileAt: word).checkedByRunning()
-            changeWarning = stored?.changeWarning.map { "'\(word)': \($0)" }
+            changeWarning = stored?.replayWarning.map { "'\(word)': \($0)" }
         }
     }
 
@@ -121,7 +121,7 @@ struct ParsedContender {
 
         let suggestion = word.didYouMeanSuffix(among: BareWord.allNames, or: ".")
         let presets = NamedScenario.all.map(\.name).joined(separator: ", ")
-        let topologies = Overlay.all.map(\.name).joined(separator: ", ")
+        let topologies = ClusterTopology.all.map(\.name).joined(separator: ", ")
         let protocols = BareWord.protocolNames.joined(separator: ", ")
         return ValidationError(
             """
@@ -194,7 +194,7 @@ private enum WordKind {
         let parts = word.split(whereSeparator: \.isWhitespace)
         guard parts.count > 1 else { return false }
 
-        let isOneName = LineFile.exists(at: word) || (try? Overlay.read(word)) != nil
+        let isOneName = LineFile.exists(at: word) || (try? ClusterTopology.read(word)) != nil
         if isOneName { return false }
 
         // The first part must name something, such as a topology, and so stand for an option.

@@ -23,10 +23,10 @@ extension ChallengeLimits.Excess {
         let isPlainFlood = broadcastProtocol.rule.floods && broadcastProtocol.antiEntropy == nil
         guard isPlainFlood else { return "Batches or fewer receivers need fewer messages." }
 
-        let neighbors = scenario.overlay.neighbors(nodeCount: scenario.nodeCount)
+        let neighbors = scenario.topology.neighbors(nodeCount: scenario.nodeCount)
         let linkCount = TopologyGraph(neighbors: neighbors).linkCount
         // A two-way link counts as one link, although both of its ends may send the value.
-        return scenario.overlay.isUndirected
+        return scenario.topology.isUndirected
             ? "Each value crosses each of the \(linkCount) links once or twice."
             : "Each value crosses up to \(linkCount) links, in messages of its own."
     }
@@ -38,7 +38,7 @@ extension ChallengeLimits.Excess {
         guard broadcastProtocol.rule.floods else {
             return "Values take too many hops, or wait too long at each."
         }
-        guard let diameter = scenario.overlay.diameter(nodeCount: scenario.nodeCount) else {
+        guard let diameter = scenario.topology.diameter(nodeCount: scenario.nodeCount) else {
             return "Some nodes cannot reach each other over the links."
         }
 

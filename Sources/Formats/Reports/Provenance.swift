@@ -50,16 +50,6 @@ extension EngineVersion {
         self.init(number)
     }
 
-    /// A warning for replaying a run from this engine; nil if nothing can differ.
-    package var replayWarning: String? {
-        guard !hasSameEvents(as: .current) else { return nil }
-        return
-            "this run is from engine \(number); with engine \(Self.current.number), details may differ"
-    }
-
-    /// The `engine` member of a stored run. It is omitted for the first engine, whose files never
-    /// have one.
-    package var jsonMembers: [(String, JSONValue)] {
-        self == .unnamed ? [] : [(Self.jsonKey, JSONValue(number))]
-    }
+    /// The `engine` member of a stored run.
+    package var jsonMembers: [(String, JSONValue)] { [(Self.jsonKey, JSONValue(number))] }
 }

@@ -12,9 +12,9 @@ extension Scenario {
     private static let laterOptions = [
         "value-size", "round-trip", "bandwidth", "link-bandwidth", "retransmit-mult", "graft-after",
         "durable", "tcp", "rest", "probe-interval", "probe-timeout", "suspicion-mult",
-        "indirect-checks", "lifeguard", "stall", "probes", "legacy-memberlist", "rejoin-interval",
+        "indirect-checks", "lifeguard", "stall", "probes", "rejoin-interval",
         "dead-gossip-time", "until-converged", "round-interval", "rumor-counter", "gossip-peers",
-        "strict-rounds", "topology-format", "link-latency", "protocol", "set", "legacy-convergence",
+        "strict-rounds", "topology-format", "link-latency", "protocol", "set",
     ]
 
     /// The options with their values, in three groups: the `firstOptions`, which are those of

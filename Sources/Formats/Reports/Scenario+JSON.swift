@@ -8,8 +8,8 @@ import ProtocolFiles
 ///     {"node-count":25,"topology":"grid","rate":100,"time-limit":8,"latency":100, …}
 ///
 /// A missing option has its default, because older files lack newer options. The default of a new
-/// option must therefore leave existing runs unchanged. The exceptions are the flags that an old
-/// file implies (see `LegacyModel`).
+/// option must therefore leave existing runs unchanged. If it cannot, `Migration` must
+/// write out the earlier default.
 ///
 /// *Attachments* are members that follow the options: the contents of the data files that options
 /// name, the hash of a protocol's source file, and the script of timed commands.
@@ -34,8 +34,8 @@ extension Scenario {
         ]
     }
 
-    /// The options of version 0.4.0, which every file has. Most other options are written only if
-    /// they differ from their defaults, so older versions can read a file that does not use them.
+    /// The options that every file has. Most other options are written only if they differ from
+    /// their defaults.
     static let firstOptions: Set = [
         "node-count", "topology", "rate", "time-limit", "latency", JSONKey.latencyMap,
         "latency-dist",
@@ -80,8 +80,8 @@ extension Scenario {
         if let file = protocolFile { object.append(JSONKey.protocolHash, .string(file.hash)) }
 
         // The name of a built-in or generated topology is enough to create it again.
-        let isUsersGraph = overlay.givenGraph != nil
-        if isUsersGraph { object.append(JSONKey.topologyGraph, .string(overlay.text)) }
+        let isUsersGraph = topology.givenGraph != nil
+        if isUsersGraph { object.append(JSONKey.topologyGraph, .string(topology.text)) }
 
         if let script { object.append(JSONKey.script, .string(script.text)) }
     }
@@ -91,7 +91,6 @@ extension PlannedRun {
     /// The scenario as JSON. Some members depend on the commands.
     var json: JSONValue {
         var object = scenario.optionsToStore
-        LegacyModel.writeFlags(to: &object, for: self)
         writeDormantFailureDetector(to: &object)
         scenario.appendAttachments(to: &object)
         return .object(object)

@@ -9,7 +9,7 @@ import ProtocolFiles
 /// reads no file: an option that names a file has an attachment with the file's contents or its
 /// hash.
 extension Scenario {
-    /// Creates the scenario from its own JSON object. For a whole file, use `init(storedIn:)`.
+    /// Creates the scenario from its own JSON object. A stored file needs its `Migration` first.
     ///
     /// Throws a `ValidationError` if `json` has an unknown or duplicate option, or an invalid
     /// value. A null time limit is an error too, unless `allowsNoTimeLimit` is true.
@@ -33,6 +33,13 @@ extension Scenario {
         }
     }
 
+    /// Creates the scenario of a stored report, trace or session, with the errors of
+    /// `init(_:allowsNoTimeLimit:)`.
+    package init(storedIn file: JSONValue, allowsNoTimeLimit: Bool = false) throws {
+        let json = Migration.file(file).value(at: "scenario") ?? .null
+        try self.init(json, allowsNoTimeLimit: allowsNoTimeLimit)
+    }
+
     private static func checkNames(in object: JSONObject) throws {
         var seenNames: Set<String> = []
         for name in object.members.map(\.key) {
@@ -50,14 +57,14 @@ extension Scenario {
 
     /// Returns the settings in `object`: first the plain options, then those that may name files.
     private static func givenSettings(in object: JSONObject) throws -> [GivenSetting] {
-        let overlay = try storedOverlay(in: object)
+        let topology = try storedTopology(in: object)
 
         // Remove the topology and the latency map, because parsing them as plain options could open
         // files. `.none` removes a member, where `nil` would be JSON's null.
         var plainOptions = object
         plainOptions[JSONKey.latencyMap] = .none
         // A topology that is not a string stays, and is treated like any other option.
-        if overlay != nil {
+        if topology != nil {
             plainOptions[JSONKey.topology] = .none
             plainOptions[Setting.topologyFormat.name] = .none
         }
@@ -66,7 +73,7 @@ extension Scenario {
         if let latencies = try storedLinkLatencies(in: object) {
             settings.append(GivenSetting(latencies))
         }
-        if let overlay { settings.append(GivenSetting(overlay)) }
+        if let topology { settings.append(GivenSetting(topology)) }
         if let file = try storedProtocolFile(in: object) { settings.append(GivenSetting(file)) }
         if let latencyMap = try storedLatencyMap(in: object) { settings.append(latencyMap) }
         return settings
@@ -98,18 +105,18 @@ extension Scenario {
 
     /// Reads `"topology":"grid"`, and the graph in `topology-graph` if there is one; nil unless the
     /// topology is a string.
-    private static func storedOverlay(in object: JSONObject) throws -> Overlay? {
+    private static func storedTopology(in object: JSONObject) throws -> ClusterTopology? {
         guard case .string(let name)? = object[JSONKey.topology] else { return nil }
         do {
             guard case .string(let graph)? = object[JSONKey.topologyGraph] else {
-                return try Overlay.parse(name)
+                return try ClusterTopology.parse(name)
             }
-            let overlay = try Overlay.parse(graph)
-            guard overlay.name == name else {
+            let topology = try ClusterTopology.parse(graph)
+            guard topology.name == name else {
                 throw ValidationError(
-                    "it must be the name in '\(JSONKey.topologyGraph)', \(overlay.name)")
+                    "it must be the name in '\(JSONKey.topologyGraph)', \(topology.name)")
             }
-            return overlay
+            return topology
         } catch {
             throw ValidationError(
                 "the scenario: '\(name)' is invalid for '\(JSONKey.topology)': \(error)")

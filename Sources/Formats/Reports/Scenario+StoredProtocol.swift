@@ -36,9 +36,7 @@ extension Scenario {
     package func withProtocolCode(from files: [ProtocolFile]) throws(InputFailure) -> Scenario {
         guard let stored = protocolFile else { return self }
 
-        // A file's hash also depends on the setting `--legacy-copying`, so each file gets the
-        // stored settings before it is compared.
-        let match = files.first { $0.keepingSettings(of: stored).hash == stored.hash }
+        let match = files.first { $0.hash == stored.hash }
         guard var file = match else { throw Self.mismatchFailure(for: stored, among: files) }
 
         file.path = stored.path

@@ -6,7 +6,7 @@ import Text
 extension Scenario {
     /// Returns `text` with the names of groups and nodes in place of `n0`, `n1` ….
     package func substitutingNames(_ text: String) -> String {
-        overlay.nodeNames.naming(network.substitutingGroupNames(text))
+        topology.nodeNames.naming(network.substitutingGroupNames(text))
     }
 
     package var warnings: [String] { topologyWarnings + settingWarnings }
@@ -32,14 +32,14 @@ extension Scenario {
 
     /// The warnings about the topology's file, its edits, and a graph that is not connected.
     package var topologyWarnings: [String] {
-        let fileWarnings = overlay.metadata.warnings
+        let fileWarnings = topology.metadata.warnings
         var warnings = fileWarnings + latencyWarnings
         if let editWarning { warnings.append(editWarning) }
 
         // The file's warnings may already say "not connected" or "not strongly connected". They
         // describe the graph before any edits, so an edited graph is checked again.
         let hasWarnedOfConnectivity =
-            overlay.edits.isEmpty && fileWarnings.contains { $0.contains("connected") }
+            topology.edits.isEmpty && fileWarnings.contains { $0.contains("connected") }
         if !hasWarnedOfConnectivity, let connectivityWarning {
             warnings.append(connectivityWarning)
         }
@@ -49,12 +49,12 @@ extension Scenario {
     /// The warnings about latencies in the topology's file or the latency map: those that are
     /// missing, or not used.
     package var latencyWarnings: [String] {
-        let linkWarnings = LinkLatencyReader(overlay)?.warnings(in: network) ?? []
+        let linkWarnings = LinkLatencyReader(topology)?.warnings(in: network) ?? []
         return linkWarnings + (network.latencyMap?.warnings ?? [])
     }
 
     /// The values of `--link-latency` that the topology's file allows.
-    package var linkLatencyChoices: [String] { LinkLatencyReader(overlay)?.choices ?? [] }
+    package var linkLatencyChoices: [String] { LinkLatencyReader(topology)?.choices ?? [] }
 
     // MARK: Edits
 
@@ -62,7 +62,7 @@ extension Scenario {
     ///
     /// Such an edit is no error, because it may have an effect with another size or seed.
     package var editWarning: String? {
-        let edits = overlay.ineffectiveEdits(nodeCount: nodeCount)
+        let edits = topology.ineffectiveEdits(nodeCount: nodeCount)
         guard let (edit, neighbors) = edits.first else { return nil }
 
         let reason = Self.reasonForNoEffect(of: edit, neighbors: neighbors)
@@ -97,17 +97,17 @@ extension Scenario {
     /// The topology without its edits, with the size and the seed if its links depend on them:
     /// `grid of 25 nodes`.
     private var uneditedTopologyPhrase: String {
-        let isUsersGraph = overlay.givenGraph != nil
-        let fitsSeveralSizes = overlay.requiredNodeCount == nil
+        let isUsersGraph = topology.givenGraph != nil
+        let fitsSeveralSizes = topology.requiredNodeCount == nil
 
-        let unedited = overlay.base
+        let unedited = topology.base
         var phrase = isUsersGraph ? unedited.title : unedited.name
         if fitsSeveralSizes { phrase += " of \(nodeCount.groupedWithNoun("node"))" }
         return phrase + seedSuffixIfRandom
     }
 
     /// The words after the name of a random topology, such as ` with seed 42`; otherwise empty.
-    private var seedSuffixIfRandom: String { overlay.isRandom ? " with seed \(seed)" : "" }
+    private var seedSuffixIfRandom: String { topology.isRandom ? " with seed \(seed)" : "" }
 
     // MARK: Connectivity
 
@@ -115,18 +115,18 @@ extension Scenario {
     /// that are not connected`; otherwise nil. O(links).
     package var connectivityWarning: String? {
         // A topology with a regular shape, such as a grid, is checked only if it has edits.
-        let isUsersGraph = overlay.givenGraph != nil
-        let mayBeDisconnected = overlay.isRandom || isUsersGraph || !overlay.edits.isEmpty
+        let isUsersGraph = topology.givenGraph != nil
+        let mayBeDisconnected = topology.isRandom || isUsersGraph || !topology.edits.isEmpty
         guard mayBeDisconnected else { return nil }
 
-        let outgoing = overlay.neighbors(nodeCount: nodeCount)
-        let incoming = overlay.isUndirected ? outgoing : Self.reversingLinks(outgoing)
-        let name = overlay.title + seedSuffixIfRandom
+        let outgoing = topology.neighbors(nodeCount: nodeCount)
+        let incoming = topology.isUndirected ? outgoing : Self.reversingLinks(outgoing)
+        let name = topology.title + seedSuffixIfRandom
 
         // A search that follows links in both directions visits one whole part of the graph.
         let partCount = Self.searchCount(along: [outgoing, incoming])
         if partCount > 1 { return "\(name) has \(partCount) parts that are not connected" }
-        if overlay.isUndirected { return nil }
+        if topology.isUndirected { return nil }
 
         // Every node reaches every other if the first node reaches all, and all reach the first.
         let isStronglyConnected =

@@ -86,7 +86,7 @@ extension Scenario {
         // A topology may be fixed in the protocol, such as a star around a hub. The scenario may
         // have that same topology.
         let routing = broadcastProtocol.routing
-        let followsLinks = routing == .scenarioTopology || routing == .fixedTopology(overlay)
+        let followsLinks = routing == .scenarioTopology || routing == .fixedTopology(topology)
         if followsLinks { return nil }
 
         // The anti-entropy alone may use the topology, by drawing its peers from the neighbours.
@@ -99,7 +99,7 @@ extension Scenario {
         }
 
         // In the total topology, all other nodes are neighbours anyway.
-        if overlay == .total { return nil }
+        if topology == .total { return nil }
         return "the topology has no effect, because random peers are drawn from all nodes: add "
             + "'--gossip-peers neighbors'"
     }
@@ -116,8 +116,8 @@ extension Scenario {
             return nodeCount.withNoun("node")
         }
 
-        let title = overlay.title
-        let isUsersGraph = overlay.givenGraph != nil
+        let title = topology.title
+        let isUsersGraph = topology.givenGraph != nil
         let isSimpleName = !title.contains(" ") && !isUsersGraph
         let namesTopology = topologyPhrase == title
         if isSimpleName && namesTopology { return "\(title) of \(nodeCount)" }
@@ -125,7 +125,7 @@ extension Scenario {
     }
 
     private var topologyPhrase: String {
-        picksPeersFromAllNodes ? broadcastProtocol.traits.name : overlay.title
+        picksPeersFromAllNodes ? broadcastProtocol.traits.name : topology.title
     }
 
     private var picksPeersFromAllNodes: Bool {

@@ -3,8 +3,6 @@
 /// The dashboard's header is a list of phrases. It finds those to shorten or omit by their topic.
 package struct ScenarioPhrase: Hashable, Sendable {
     package enum Topic: Hashable, Sendable {
-        /// A notice that the run reproduces the flawed behaviour of an earlier release.
-        case legacyModel
         case topology
         case dissemination
         /// A phrase such as `gossip to 2 peers every 1 s`.

@@ -24,7 +24,8 @@ extension Command {
     }
 
     private static func unknownCommandError(_ name: String) -> ValidationError {
-        let knownNames = CommandSyntax.all.map(\.name) + Setting.all.map(\.name) + Overlay.choices
+        let knownNames =
+            CommandSyntax.all.map(\.name) + Setting.all.map(\.name) + ClusterTopology.choices
         let advice = name.didYouMeanSuffix(
             among: knownNames,
             or: ": it must begin with a topology such as heap, a fault such as cut or "
@@ -35,7 +36,7 @@ extension Command {
     /// Returns true if `word` is a verb, a setting, or a topology that needs no file, like `heap`.
     package static func canBegin(with word: String) -> Bool {
         CommandSyntax.named(word) != nil || Setting(word: word) != nil
-            || Overlay.isFilelessTopology(word)
+            || ClusterTopology.isFilelessTopology(word)
     }
 
     /// Returns true if `line` changes settings, although it begins with `verb`. `loss` is both a
@@ -66,7 +67,9 @@ extension Command {
             }
         }
 
-        guard let first = words.first, Overlay.isFilelessTopology(first) else { return words }
+        guard let first = words.first, ClusterTopology.isFilelessTopology(first) else {
+            return words
+        }
         return ["topology"] + words
     }
 

@@ -6,7 +6,7 @@ package import Engine
 /// Each place that takes commands decides which effects it accepts.
 package enum CommandEffect: Hashable, Sendable {
     /// Commands for the running cluster, as for `kill n3` or `broadcast n4`.
-    case commands([LiveCommand])
+    case commands([ClusterCommand])
     /// The scenario after an edit of its topology, such as `link n0 n24`. It needs a new run if it
     /// has other nodes.
     case edit(Scenario)
@@ -93,7 +93,7 @@ extension ScriptCommand {
         case .fault(let command):
             self = try command.checkedCommand(line: line, resolver, nodeCount: scenario.nodeCount)
 
-        case .link(let references, let isPresent, let isOneWay) where scenario.overlay.isRandom:
+        case .link(let references, let isPresent, let isOneWay) where scenario.topology.isRandom:
             // `CommandEffect` reports the mistake if these are not two different nodes.
             let ends = try resolver.endpoints(ofLink: references)
             guard ends.count == 2, ends[0] != ends[1] else { return nil }

@@ -21,7 +21,8 @@ extension Scenario {
         try checkEditable()
 
         return TopologyEdit(
-            adding: isPresent, overlay.editNumber(of: source), overlay.editNumber(of: destination),
+            adding: isPresent, topology.editNumber(of: source),
+            topology.editNumber(of: destination),
             isOneWay: isOneWay)
     }
 
@@ -32,7 +33,7 @@ extension Scenario {
         let (one, other) = link
         let edit = try linkEdit(from: one, to: other, isPresent: isPresent, isOneWay: isOneWay)
 
-        let neighbors = overlay.neighbors(nodeCount: nodeCount)
+        let neighbors = topology.neighbors(nodeCount: nodeCount)
         func needsEdit(from source: NodeID, to destination: NodeID) -> Bool {
             let wasPresent = neighbors[source.index].contains(destination)
             return wasPresent != isPresent
@@ -46,7 +47,7 @@ extension Scenario {
         }
 
         var changed = self
-        changed.overlay = overlay.editing(edit, nodeCount: nodeCount)
+        changed.topology = topology.editing(edit, nodeCount: nodeCount)
         return changed
     }
 
@@ -56,8 +57,8 @@ extension Scenario {
             throw ValidationError("a cluster has at most \(nodeCount) nodes")
         }
 
-        let newNode = overlay.editNumber(of: NodeID(nodeCount))
-        let links = NodeSet(nodes).map { TopologyEdit.link(overlay.editNumber(of: $0), newNode) }
+        let newNode = topology.editNumber(of: NodeID(nodeCount))
+        let links = NodeSet(nodes).map { TopologyEdit.link(topology.editNumber(of: $0), newNode) }
         return try resized(by: [.addNode] + links)
     }
 
@@ -68,7 +69,7 @@ extension Scenario {
             throw ValidationError(
                 "the scheduled faults depend on the nodes: remove nodes in a run without '--fault'")
         }
-        return try resized(by: [.removeNode(overlay.editNumber(of: node))])
+        return try resized(by: [.removeNode(topology.editNumber(of: node))])
     }
 
     /// Returns the scenario after `edits` that add or remove a node.
@@ -85,22 +86,22 @@ extension Scenario {
 
         // Apply the topology as `--topology` would: that updates the number of nodes and the
         // settings that depend on it, and checks the limits.
-        let topology = GivenSetting(overlay.appending(edits, nodeCount: nodeCount))
-        return try GivenSettings([topology]).scenario(base: self)
+        let edited = GivenSetting(topology.appending(edits, nodeCount: nodeCount))
+        return try GivenSettings([edited]).scenario(base: self)
     }
 
     private func checkEditable() throws {
-        guard overlay.isImplicitCompleteGraph(nodeCount: nodeCount) else { return }
+        guard topology.isImplicitCompleteGraph(nodeCount: nodeCount) else { return }
         throw ValidationError(
-            "a complete graph can be edited with at most \(overlay.nodeCounts.upperBound) nodes")
+            "a complete graph can be edited with at most \(topology.nodeCounts.upperBound) nodes")
     }
 
     /// Returns the command that changes the topology to `next`: the edit of a link if that is the
     /// only difference, and otherwise the topology's text.
-    func commandText(changingTo next: Overlay) -> String {
+    func commandText(changingTo next: ClusterTopology) -> String {
         // A command such as `unlink n0 n24` either becomes the last edit of `next`, or cancels an
         // earlier `link n0 n24`, which `next` then lacks.
-        let cancelledEdits = overlay.edits.filter { !next.edits.contains($0) }
+        let cancelledEdits = topology.edits.filter { !next.edits.contains($0) }
         var candidates: [TopologyEdit] = []
         if let appendedEdit = next.edits.last { candidates.append(appendedEdit) }
         if let cancellingEdit = cancelledEdits.compactMap(\.inverse).first {
@@ -114,22 +115,22 @@ extension Scenario {
     }
 
     /// Returns true if `edit` adds or removes a link, and so turns the topology into `next`.
-    private func isLinkEdit(_ edit: TopologyEdit, leadingTo next: Overlay) -> Bool {
+    private func isLinkEdit(_ edit: TopologyEdit, leadingTo next: ClusterTopology) -> Bool {
         guard !edit.changesNodes else { return false }
 
-        let ends = edit.editNumbers.map(overlay.node(withEditNumber:))
+        let ends = edit.editNumbers.map(topology.node(withEditNumber:))
         guard ends.allSatisfy({ $0.index < nodeCount }) else { return false }
 
         let edited = try? editing(
             link: (ends[0], ends[1]), isPresent: edit.addsLink, isOneWay: edit.isOneWay)
         // Random topologies are equal only if they have the same seed, so give `next` this run's.
-        return edited?.overlay == next.seeded(seed)
+        return edited?.topology == next.seeded(seed)
     }
 
     /// Returns the command for the `edit` of a link: `link n0 n24`, `unlink n0>n1`.
     func commandText(for edit: TopologyEdit) -> String {
         let verb = edit.addsLink ? "link" : "unlink"
-        let ends = edit.editNumbers.map { "\(overlay.node(withEditNumber: $0))" }
+        let ends = edit.editNumbers.map { "\(topology.node(withEditNumber: $0))" }
         let link = ends.joined(separator: edit.isOneWay ? ">" : " ")
         return disambiguatingNodeNames("\(verb) \(link)")
     }

@@ -4,13 +4,9 @@ package import Engine
 ///
 /// Such a run is *endless*: it has no time limit. By default, it also has anti-entropy.
 ///
-/// A run that is repeated with `--do` starts differently from a new run on the dashboard:
-///
-///                     default scenario      first broadcast
-///     a new run       interactiveDefault    firstBroadcastOnDashboard
-///     with `--do`     dashboardBase         firstBroadcast
+/// A new run begins with `firstBroadcastOnDashboard`, and a run with `--do` with `firstBroadcast`.
 extension Scenario {
-    /// The scenario to which the options beside `--do` apply: slow enough to follow, and without a
+    /// The dashboard's cluster under requests at random times: slow enough to follow, and without a
     /// time limit.
     package static var dashboardBase: Scenario {
         var scenario = Scenario()
@@ -21,8 +17,7 @@ extension Scenario {
     }
 
     /// The default of a new run: like `dashboardBase`, but each value is sent after the previous
-    /// value has reached all nodes. The two are separate so that a saved command line with `--do`
-    /// still gives the same run.
+    /// value has reached all nodes.
     package static var interactiveDefault: Scenario {
         var scenario = dashboardBase
         scenario.workload.pauseAfterSpread = .milliseconds(250)
@@ -71,17 +66,13 @@ extension Scenario {
         // A protocol file may ignore values. It then gets the broadcast only if the run has clients
         // or anti-entropy.
         let spreadsValues = protocolFile?.declarations?.spreadsValues ?? true
-        if spreadsValues || hasClients || broadcastProtocol.antiEntropy != nil { return true }
-
-        // Nothing has a use for the value. Version 0.8.0 made the broadcast all the same, and
-        // `--legacy-copying` runs a protocol file as that version did.
-        return hasLegacyCopying
+        return spreadsValues || hasClients || broadcastProtocol.antiEntropy != nil
     }
 
     /// The broadcast that starts an endless run, unless `--do` names another node for it; nil if
     /// the run begins without one. It goes to the `defaultOrigin`: the middle node, or a later node
     /// if the middle node crashes before its first round of gossip.
-    package var firstBroadcast: LiveCommand? {
+    package var firstBroadcast: ClusterCommand? {
         beginsWithBroadcast ? .broadcast(at: defaultOrigin) : nil
     }
 
@@ -91,19 +82,13 @@ extension Scenario {
     /// The broadcast that starts a new run on the dashboard. It is the `firstBroadcast`, except if
     /// values follow the links of a grid without scheduled faults, one at a time. The first value
     /// then starts in a corner, `n0`, because the middle is the grid's best case.
-    package var firstBroadcastOnDashboard: LiveCommand? {
+    package var firstBroadcastOnDashboard: ClusterCommand? {
         guard let firstBroadcast else { return nil }
 
         let followsLinks =
             broadcastProtocol.routing == .scenarioTopology && !broadcastProtocol.fileIgnoresTopology
-        let isPlainGrid = overlay == .grid && followsLinks && faults.isEmpty
+        let isPlainGrid = topology == .grid && followsLinks && faults.isEmpty
         let sendsOneValueAtATime = workload.pauseAfterSpread != nil
         return isPlainGrid && sendsOneValueAtATime ? .broadcast(at: NodeID(0)) : firstBroadcast
-    }
-
-    /// The `firstBroadcast` of releases up to 0.7.0, for repeating their runs: at the middle node,
-    /// even if that node is about to crash.
-    var broadcastAtMiddleNode: LiveCommand? {
-        beginsWithBroadcast ? .broadcast(at: NodeID(nodeCount / 2)) : nil
     }
 }

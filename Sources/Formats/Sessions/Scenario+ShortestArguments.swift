@@ -3,17 +3,26 @@ package import Engine
 /// Finds the shortest options that describe a scenario, for the command lines that people pass on,
 /// such as `--preset memberlist-lan --node-count 12`.
 ///
-/// A line may start from `dashboardBase` or from a preset. Each start gives one candidate, which
-/// adds the settings that differ. The shortest candidate that gives back the scenario wins.
+/// A line may start from a preset, or from the defaults of the program that reads it. Each start
+/// gives one candidate, which adds the settings that differ. The shortest candidate that gives back
+/// the scenario wins.
 extension Scenario {
-    /// The options with which a command line may begin, and the scenario that they give.
+    /// The options with which a command line may begin, and the scenarios that they may give.
     private struct LineStart {
         var options: [String]
-        var scenario: Scenario
+        var scenarios: [Scenario]
     }
 
-    /// Returns the shortest options that describe the scenario, relative to `dashboardBase` or to a
-    /// preset. Nil if there are none, as with a latency map, which needs a file.
+    /// The defaults of the laboratory and of the dashboard, for a line with an `end`. They differ
+    /// in their load and their anti-entropy, so a line that fits both spells those out.
+    private static var programDefaults: [Scenario] {
+        var laboratory = Scenario()
+        laboratory.workload.timeLimit = nil
+        return [laboratory, .interactiveDefault]
+    }
+
+    /// Returns the shortest options that describe the scenario to any of our programs. Nil if there
+    /// are none, as with a latency map, which needs a file.
     ///
     /// With a `preset`, only that start is tried. With a `challenge`, the options include
     /// `--challenge` and its name.
@@ -25,13 +34,15 @@ extension Scenario {
         var candidates: [[String]] = []
         for start in Self.lineStarts(preset: preset, challenge: challenge) {
             // No option lifts a time limit.
-            if workload.timeLimit == nil, start.scenario.workload.timeLimit != nil { continue }
-            candidates.append(start.options + arguments(over: start.scenario, topology: topology))
+            let hasTimeLimit = start.scenarios.contains { $0.workload.timeLimit != nil }
+            if workload.timeLimit == nil, hasTimeLimit { continue }
+            candidates.append(start.options + arguments(over: start.scenarios, topology: topology))
         }
 
-        let base = baseForCheckingOptions
+        let bases = Self.programDefaults.map(addingProtocolFile)
         let correct = candidates.filter { options in
-            (try? ScenarioOptions.parse(reading: options).scenario(base: base)) == self
+            guard let parsed = try? ScenarioOptions.parse(reading: options) else { return false }
+            return bases.allSatisfy { (try? parsed.scenario(base: $0)) == self }
         }
         return correct.min { $0.joined(separator: " ").count < $1.joined(separator: " ").count }
     }
@@ -55,56 +66,55 @@ extension Scenario {
     /// A graph from a file is written inline, as in `graph:path:3:0-1/1-2`, so that the line works
     /// without the file. Only a long graph, or one whose links have latencies, refers to its file.
     private var topologyArgument: String? {
-        let withoutFile = overlay.text
+        let withoutFile = topology.text
         let needsFile = withoutFile.isLongGraph || network.linkLatencies != nil
-        let argument = needsFile ? overlay.argument : withoutFile
+        let argument = needsFile ? topology.argument : withoutFile
         return argument.isLongGraph ? nil : argument
     }
 
-    /// The `dashboardBase` with this scenario's protocol file, if it has one. With the file already
+    /// Returns `defaults` with this scenario's protocol file, if it has one. With the file already
     /// in the base, parsing the options need not run the file's code.
-    private var baseForCheckingOptions: Scenario {
-        var base = Scenario.dashboardBase
+    private func addingProtocolFile(to defaults: Scenario) -> Scenario {
+        var base = defaults
         if var file = protocolFile {
-            // The options themselves must supply the file's `--set` values and `--legacy-copying`.
+            // The options themselves must supply the file's `--set` values.
             file.settings = []
-            file.hasLegacyCopying = false
             base.broadcastProtocol.switchRule(DisseminationRule(file))
         }
         return base
     }
 
     /// Returns the starts to try: a single one if a preset or a challenge is given, and otherwise
-    /// the dashboard's defaults and each preset.
+    /// the programs' defaults and each preset.
     private static func lineStarts(preset: String?, challenge: BroadcastChallenge?) -> [LineStart] {
         let presetStarts = NamedScenario.all.map {
-            LineStart(options: ["--preset", $0.name], scenario: $0.scenario)
+            LineStart(options: ["--preset", $0.name], scenarios: [$0.scenario])
         }
         var givenStart: LineStart?
         if let preset { givenStart = presetStarts.first { $0.options == ["--preset", preset] } }
 
         if let challenge {
             // Without a preset, a challenge applies to the plain defaults, not to the dashboard's.
-            var start = givenStart ?? LineStart(options: [], scenario: Scenario())
+            var start = givenStart ?? LineStart(options: [], scenarios: [Scenario()])
             start.options += ["--challenge", challenge.name]
-            challenge.apply(to: &start.scenario)
+            challenge.apply(to: &start.scenarios[0])
             return [start]
         }
         if let givenStart { return [givenStart] }
 
         let isPresetUnknown = preset != nil
         if isPresetUnknown { return [] }
-        return [LineStart(options: [], scenario: .dashboardBase)] + presetStarts
+        return [LineStart(options: [], scenarios: programDefaults)] + presetStarts
     }
 
-    /// Returns the options that turn `base` into this scenario, without those that earlier options
-    /// imply. For example, `--dissemination plumtree` implies `--graft-after 1s`.
+    /// Returns the options that turn each of `bases` into this scenario, without those that earlier
+    /// options imply. For example, `--dissemination plumtree` implies `--graft-after 1s`.
     ///
     /// `topology` is the value to write for `--topology`.
-    private func arguments(over base: Scenario, topology: String) -> [String] {
+    private func arguments(over bases: [Scenario], topology: String) -> [String] {
         var arguments: [String] = []
         // The values that the remaining settings get if no option names them.
-        var implied = base
+        var implied = bases
 
         // The first setting is the preset, which belongs to the start of the line.
         for setting in Setting.all.dropFirst() {
@@ -113,13 +123,13 @@ extension Scenario {
 
             // A protocol such as memberlist needs extra time to repair its misses. So a line
             // without `--recovery` implies the protocol's `defaultRecovery`, not the time of
-            // `base`.
+            // the base.
             if name == "recovery", broadcastProtocol.traits.sending.mayMissNodesWithoutFaults {
-                implied.recovery = defaultRecovery
+                for index in implied.indices { implied[index].recovery = defaultRecovery }
             }
 
             let value = setting.value(self)
-            guard value != setting.value(implied) else { continue }
+            if implied.allSatisfy({ setting.value($0) == value }) { continue }
 
             if name == Setting.topology.name {
                 arguments += ["--\(name)", topology]
@@ -128,7 +138,9 @@ extension Scenario {
                 arguments += ["--\(name)", file]
             } else {
                 arguments += value.arguments(of: name)
-                implied.adoptImplications(of: setting, value)
+                for index in implied.indices {
+                    implied[index].adoptImplications(of: setting, value)
+                }
             }
         }
         return arguments
@@ -150,7 +162,7 @@ extension Scenario {
     private func isSettingNeedless(_ name: String, withTopology topology: String) -> Bool {
         switch name {
         // A topology such as a graph from a file has a fixed number of nodes.
-        case "node-count": overlay.requiredNodeCount != nil
+        case "node-count": self.topology.requiredNodeCount != nil
         // An inline graph is no file, and so has no file format.
         case Setting.topologyFormat.name: topology.hasPrefix(InlineGraph.prefix)
         default: false

@@ -93,7 +93,7 @@ extension Script {
     }
 }
 
-extension LiveCommand {
+extension ClusterCommand {
     /// Returns the faults that are open after this command, given those before it. A kill or a
     /// pause of random nodes stays open, because it is not known which nodes it has struck.
     fileprivate func applied(to faults: [Fault], nodeCount: Int) -> [Fault] {

@@ -77,7 +77,7 @@ struct ScriptWriter {
         case .fixed(let command):
             command.line(over: currentScenario, typedSettings: typedSettings)
         case .firstBroadcast:
-            LiveCommand.broadcast(at: currentScenario.defaultOrigin).line(over: currentScenario)
+            ClusterCommand.broadcast(at: currentScenario.defaultOrigin).line(over: currentScenario)
         case .edit(let edit):
             currentScenario.commandText(for: edit)
         case .strike(let fault, let share):

@@ -3,17 +3,14 @@ package import Engine
 /// Converts a session to and from command-line arguments: the options of its scenario, and `--do`
 /// with the commands and their times, such as `heap@2 cut n0-n9|n10-n24@5.1 heal@8 end@9`.
 extension Session {
-    /// Creates a session of `scenario` from the text of `--do`. The models are today's unless the
-    /// text names an earlier release; no release is guessed from the way the line looks.
-    ///
-    /// Throws a `ValidationError` that says what is wrong.
+    /// Creates a session of `scenario` from the text of `--do`. Throws a `ValidationError` that
+    /// says what is wrong.
     init(commandText text: String, in scenario: Scenario) throws {
-        self = try SessionLine(text).sessionChoosingModels(
-            in: scenario, given: GivenSettings(), mayGuessRelease: false)
+        self = try SessionLine(text).session(in: scenario)
     }
 
     /// Returns a session whose `entries` are only the commands that are written in `text`, a text
-    /// as for `--do`. Unlike `init(commandText:in:)`, it has no automatic first broadcast.
+    /// as for `--do`. It has no automatic first broadcast.
     ///
     /// Throws a `ValidationError` that says what is wrong.
     package static func parseScript(_ text: String, in scenario: Scenario) throws -> Session {
@@ -39,19 +36,12 @@ extension Session {
         guard let commands = timedLines else { return nil }
         // A command may spell out a whole graph, and so be too long for a command line.
         if commands.contains(where: \.isLongGraph) { return nil }
-        let words = prefixWords(isEndless: endlessPreset != nil) + commands
+        let liftsTimeLimit = endlessPreset != nil || scenario.isEndlessUntilConverged
+        let words = (liftsTimeLimit ? [SessionLine.endlessKeyword] : []) + commands
 
         var arguments = scenario.usualSpelling(of: options)
         if !words.isEmpty { arguments += ["--do", words.joined(separator: " ")] }
         return arguments
-    }
-
-    /// Returns the words of `--do` before the commands. They begin with an `engine=` word if the
-    /// session is from a revision of the simulator whose events differ from today's.
-    private func prefixWords(isEndless: Bool) -> [String] {
-        let words = plannedRun.linePrefixWords(hasEnd: end != nil, isEndless: isEndless)
-        if engine.hasSameEvents(as: .current) { return words }
-        return ["\(SessionLine.enginePrefix)\(engine.number)"] + words
     }
 
     /// The commands and the end with their times: `["kill n3@1", "restart@2", "end@4"]`.
@@ -63,18 +53,15 @@ extension Session {
     package var timedLines: [String]? { recordedScript(endingAt: end?.instant)?.lines }
 }
 
-extension PlannedRun {
-    /// Returns the words that precede the commands in `--do` for this run, such as `version=0.14.0`
-    /// and `endless`. `hasEnd` is true if the commands close with a word such as `end@9`.
-    package func linePrefixWords(hasEnd: Bool, isEndless: Bool) -> [String] {
-        // Early releases printed their commands with `end@…` and without a version, so such a line
-        // may be given their models (see `LegacyLineDetector`). Naming today's version prevents
-        // that, which is needed only if one of those models would change this run.
-        let needsVersion = hasEnd && !modelsAssumedWithoutVersion.isEmpty
+extension Scenario {
+    /// True if a line needs the word `endless`, because its `end` would not replace the time limit.
+    package var isEndlessUntilConverged: Bool { workload.isUntilConverged && !endsAtConvergence }
+}
 
-        var words: [String] = []
-        if needsVersion { words.append("\(SessionLine.versionPrefix)\(ReleaseNumber.current)") }
-        if isEndless { words.append(SessionLine.endlessKeyword) }
-        return words
+extension Script {
+    /// Returns the value of `--do`. With `liftsTimeLimit`, it begins with the word `endless`.
+    package func argument(liftsTimeLimit: Bool = false) -> String {
+        let prefix = liftsTimeLimit ? [SessionLine.endlessKeyword] : []
+        return (prefix + lines).joined(separator: " ")
     }
 }

@@ -12,48 +12,18 @@ extension Session {
     /// The simulated time between two checks of whether the message has been sent.
     private static let searchStep = TimeSpan.milliseconds(100)
 
-    /// Returns the session of `line` after `checkMessageCommands`.
-    ///
-    /// A correction may have changed the numbers of the messages since an earlier release printed
-    /// the line, which must still open. Printed lines seldom name their release, but their times
-    /// have no unit. For such a line with further faults, a failed check is only a warning.
-    func checkingMessageCommands(of line: SessionLine) throws -> Session {
-        let isOfOtherRelease = changeWarning != nil
-        if isOfOtherRelease { return self }
-
-        do {
-            try checkMessageCommands()
-            return self
-        } catch {
-            let hasPrintedTimes = line.timedCommands.allSatisfy {
-                $0.time?.text.contains(where: \.isLetter) == false
-            }
-            let messageCommandCount = entries.count {
-                if case .message = $0.liveCommand { true } else { false }
-            }
-            let losesMessages = plannedRun.successiveScenarios.contains { $0.network.loss > 0 }
-            let hasFurtherFaults = plannedRun.hasFaults || losesMessages || messageCommandCount > 1
-            guard hasPrintedTimes, hasFurtherFaults else { throw error }
-
-            return warning(
-                ofChange:
-                    "\(error); if an earlier version printed this line, the simulation was corrected "
-                    + "since, so details may differ")
-        }
-    }
-
     /// Throws a `ValidationError` if a command names the number of a message that is no longer
     /// in flight, or is not sent in time. Only a run can tell, so this simulates the session.
     func checkMessageCommands() throws {
-        let commands = entries.map(\.liveCommand)
+        let commands = entries.map(\.command)
         guard let highestNumber = commands.highestMessageNumber else { return }
 
         // No command may come too late for its message.
         var run = WatchedRun(scenario)
         for entry in entries {
             run.run(until: entry.moment.instant)
-            try run.check(entry.liveCommand)
-            run.apply(entry.liveCommand)
+            try run.check(entry.command)
+            run.apply(entry.command)
         }
 
         // The remaining messages must be sent before the run ends. A run with a time limit goes on
@@ -71,7 +41,7 @@ extension Session {
 
 extension WatchedRun {
     /// Throws a `ValidationError` if `command` names a message that is no longer in flight.
-    package func check(_ command: LiveCommand) throws {
+    package func check(_ command: ClusterCommand) throws {
         guard let number = command.messageNumber else { return }
         let hasBeenSent = number < messageCount
         guard hasBeenSent, !isInFlight(message: number) else { return }
@@ -89,7 +59,7 @@ extension WatchedRun {
     }
 
     /// Throws a `ValidationError` if one of `commands` names a message that has not been sent.
-    package func checkHasSent(messagesOf commands: [LiveCommand]) throws {
+    package func checkHasSent(messagesOf commands: [ClusterCommand]) throws {
         guard let number = commands.highestMessageNumber, number >= messageCount else { return }
 
         let time = now.sinceStart.inSeconds.compactText
@@ -99,12 +69,12 @@ extension WatchedRun {
     }
 }
 
-extension LiveCommand {
+extension ClusterCommand {
     fileprivate var messageNumber: Int? {
         if case .message(let command) = self { command.number } else { nil }
     }
 }
 
-extension [LiveCommand] {
+extension [ClusterCommand] {
     fileprivate var highestMessageNumber: Int? { compactMap(\.messageNumber).max() }
 }

@@ -31,17 +31,18 @@ extension Session {
     /// Creates a session from its JSON. If that has no `commands`, as in the report of an ordinary
     /// run, the session has no entries and no `end`.
     ///
-    /// If `json` is the first line of a trace, `traceEnd` is the last, which has the digest. `load`
+    /// If `file` is the first line of a trace, `traceEnd` is the last, which has the digest. `load`
     /// may give the stored scenario the code of its protocol file. Throws a `ValidationError` that
     /// says what is wrong.
     package init(
-        _ json: JSONValue, traceEnd: JSONValue? = nil,
+        _ file: JSONValue, traceEnd: JSONValue? = nil,
         loading load: (Scenario) throws -> Scenario = { $0 }
     ) throws {
-        guard json.value(at: "scenario") != nil else {
+        let json = Migration.file(file)
+        guard let scenarioJSON = json.value(at: "scenario") else {
             throw ValidationError("it has no scenario")
         }
-        let stored = try Scenario(storedIn: json, allowsNoTimeLimit: true)
+        let stored = try Scenario(scenarioJSON, allowsNoTimeLimit: true)
         let loaded = try load(stored)
 
         if let commands = json.value(at: "commands") {
@@ -56,7 +57,7 @@ extension Session {
             self = warning(
                 ofChange: "\(file.name) has changed since this run was saved, so the run may differ"
             )
-        } else if engine.hasSameEvents(as: .current) {
+        } else {
             self = expecting(Self.result(in: json, traceEnd: traceEnd, of: scenario, by: engine))
         }
     }
@@ -84,19 +85,12 @@ extension Session {
         let engine = try EngineVersion(of: json)
         let hasFileChanged = loaded.hasOtherProtocolCode(than: stored)
 
-        // The stored counts of events hold only if today's run has the same events. Another engine
-        // or changed protocol code may count them differently.
-        let hasSameEvents = engine.hasSameEvents(as: .current) && !hasFileChanged
-
-        // A file of 0.6.0 is read as if it had `--legacy-memberlist`. The commands get their legacy
-        // models here, and the scenario gets its own in `adoptingModels` below.
+        // Changed protocol code may give other events, so the stored counts of events do not hold.
+        let hasSameEvents = !hasFileChanged
         let entries = try Self.entries(
-            in: commands, startingFrom: loaded, models: LegacyModel.models(forCommandsIn: json),
-            hasSameEvents: hasSameEvents)
+            in: commands, startingFrom: loaded, hasSameEvents: hasSameEvents)
         let end = try Self.end(in: json, after: entries, hasSameEvents: hasSameEvents)
         let storedDigest = try Self.digest(in: json)
-        let scenario = try loaded.adoptingModels(
-            impliedBy: json, commands: entries.map(\.liveCommand))
 
         // The digest identifies the stored run, which changed code need not repeat.
         let digest = hasFileChanged ? nil : storedDigest
@@ -105,7 +99,7 @@ extension Session {
         let wasStoppedEarly = json.value(at: "partial") != nil
         let isEndless = stored.workload.timeLimit == nil
         self.init(
-            scenario: scenario, entries: entries, end: end, digest: digest, engine: engine,
+            scenario: loaded, entries: entries, end: end, digest: digest, engine: engine,
             isFinished: !wasStoppedEarly && !isEndless)
 
         scriptAsTyped = typedScript(in: json, until: end.instant)
@@ -115,8 +109,7 @@ extension Session {
 
     /// Reads `[{"us": 0, "events": 0, "do": "broadcast n4"}, …]`.
     private static func entries(
-        in commands: JSONValue, startingFrom scenario: Scenario, models: [LegacyModel],
-        hasSameEvents: Bool
+        in commands: JSONValue, startingFrom scenario: Scenario, hasSameEvents: Bool
     ) throws -> [RunHistory.Entry] {
         guard case .array(let items) = commands else {
             throw ValidationError("'commands' must be an array")
@@ -134,16 +127,15 @@ extension Session {
                     "\(name) must have 'us', 'events' and 'do', and come after the one before")
             }
 
-            let parsed: LiveCommand
+            let command: ClusterCommand
             do {
-                parsed = try LiveCommand(line: line, over: current)
+                command = try ClusterCommand(line: line, over: current)
             } catch {
                 // Drop a final full stop, which the caller adds.
                 let reason = "\(error)".replacing(/\.$/, with: "")
                 throw ValidationError("\(name), '\(line)': \(reason)")
             }
 
-            let command = models.reinterpreting(command: parsed, in: current)
             if case .change(let change) = command { change.apply(to: &current) }
             entries.append(RunHistory.Entry(moment: moment, command: command))
         }
@@ -200,7 +192,7 @@ extension Session {
         let hasSameEntries = typedSession.entries.elementsEqual(entries) { typed, stored in
             // The commands after the end of a finished run are stored at its end.
             let expectedInstant = min(typed.moment.instant, end)
-            return typed.liveCommand == stored.liveCommand
+            return typed.command == stored.command
                 && expectedInstant == stored.moment.instant
         }
         return hasSameEntries ? typedSession.scriptAsTyped : nil

@@ -15,13 +15,6 @@ extension Session {
         return try makeScenario(with: scriptAsTyped ?? recordedScript(endingAt: scriptEnd))
     }
 
-    /// Returns the scenario with a script that names the nodes of this run, and has one `restart`
-    /// or `resume` for each node. Up to release 0.11.0, sweeps stored their scripts in this form.
-    /// Throws a `ValidationError`.
-    func scenarioWithExplicitNodes() throws -> Scenario {
-        try makeScenario(with: recordedScript(endingAt: end?.instant, joinsNodes: false))
-    }
-
     /// Returns the scenario that repeats a stored session up to its last event. Throws a
     /// `ValidationError`.
     ///
@@ -65,15 +58,15 @@ extension Session {
     /// dashboard may have added commands to a scenario that had a script.
     private var scriptWithoutText: Script {
         let ownSteps = scenario.script?.steps ?? []
-        let addedSteps = entries.map { Script.Step(.fixed($0.liveCommand), at: $0.moment.instant) }
+        let addedSteps = entries.map { Script.Step(.fixed($0.command), at: $0.moment.instant) }
         let steps = (ownSteps + addedSteps).sorted { $0.instant < $1.instant }
         return Script("", steps: steps, end: nil)
     }
 
     /// Returns the script of the `entries`; nil if no script can repeat them.
     ///
-    /// If `joinsNodes` is true, the entries that restart or resume every node become one command.
-    func recordedScript(endingAt end: Instant?, joinsNodes: Bool = true) -> Script? {
+    /// The entries that restart or resume every node become one command.
+    func recordedScript(endingAt end: Instant?) -> Script? {
         var remaining = entries[...]
 
         // `ScriptWriter` adds the first broadcast itself. So drop that entry, and keep only its
@@ -82,18 +75,18 @@ extension Session {
         if scenario.firstBroadcast != nil {
             // No script can repeat a run that lacks the broadcast, such as a run in a lesson.
             guard let first = remaining.popFirst(), first.moment.instant == .zero,
-                case .broadcast(let node) = first.liveCommand
+                case .broadcast(let node) = first.command
             else { return nil }
             if node != scenario.defaultOrigin { origin = node }
         }
 
         var writer = ScriptWriter(scenario, origin: origin)
         while let entry = remaining.first {
-            if joinsNodes, let joined = commandForAllNodes(startingWith: remaining) {
+            if let joined = commandForAllNodes(startingWith: remaining) {
                 writer.add(joined, at: entry.moment.instant)
                 remaining.removeFirst(scenario.nodeCount)
             } else {
-                writer.add(.fixed(entry.liveCommand), at: entry.moment.instant)
+                writer.add(.fixed(entry.command), at: entry.moment.instant)
                 remaining.removeFirst()
             }
         }
@@ -108,7 +101,7 @@ extension Session {
         guard let first = entries.first else { return nil }
 
         let command: ScriptCommand
-        switch first.liveCommand {
+        switch first.command {
         case .restart(NodeID(0)): command = .restart(.everyone, share: nil)
         case .resume(NodeID(0)): command = .resume(.everyone, share: nil)
         default: return nil
@@ -116,7 +109,7 @@ extension Session {
 
         let simultaneous = entries.prefix { $0.moment.instant == first.moment.instant }
         let commandsPerNode = command.resolved(in: scenario)
-        let isForAll = simultaneous.map(\.liveCommand).starts(with: commandsPerNode)
+        let isForAll = simultaneous.map(\.command).starts(with: commandsPerNode)
         return isForAll ? command : nil
     }
 
@@ -145,41 +138,33 @@ extension Session {
         let usualSeconds = 20
         let suggestedEnd = lastSecond < usualSeconds ? usualSeconds : lastSecond + usualSeconds
 
-        var advice = "add one, such as end@\(suggestedEnd) after the commands"
-        if let versionWordNeededWithEnd {
-            advice += " with \(versionWordNeededWithEnd) before them"
-        }
         throw ValidationError(
-            "the session has no end: \(advice), or '--time-limit \(suggestedEnd)'.")
-    }
-
-    /// A word such as `version=0.14.0`, which must precede the commands if they get an end.
-    ///
-    /// Without a version, `kill n3@2 end@20` may be taken for text that an earlier release has
-    /// printed, and would run as in that release. The word is nil if that makes no difference.
-    private var versionWordNeededWithEnd: String? {
-        // Unless the run is endless, the version is the only word before the commands.
-        plannedRun.linePrefixWords(hasEnd: true, isEndless: false).first
+            "the session has no end: add one, such as end@\(suggestedEnd) after the commands, "
+                + "or '--time-limit \(suggestedEnd)'.")
     }
 }
 
 extension Scenario {
     /// The scenario with its script in a normal form, so that scripts with the same effect compare
-    /// equal: `restart` becomes a `restart` of each node. The script stays as it is if the seed
+    /// equal: a `restart` of each node becomes one `restart`. The script stays as it is if the seed
     /// chooses its nodes, or the node of the first broadcast.
     package var withComparableScript: Scenario {
-        guard let script, !script.dependsOnSeed, !hasRandomOrigin else { return self }
-        return (try? session(scriptText: script.text).scenarioWithExplicitNodes()) ?? self
+        guard let script, !script.dependsOnSeed, !hasRandomOrigin,
+            var session = try? session(scriptText: script.text)
+        else { return self }
+
+        session.scriptAsTyped = nil
+        return (try? session.scenarioWithCommandsAsScript()) ?? self
     }
 
-    /// Returns the scenario with the script in `text`, under `models`. Throws a `ValidationError`.
-    func withScript(_ text: String, with models: [LegacyModel] = []) throws -> Scenario {
-        try session(scriptText: text, with: models).scenarioWithCommandsAsScript()
+    /// Returns the scenario with the script in `text`. Throws a `ValidationError`.
+    func withScript(_ text: String) throws -> Scenario {
+        try session(scriptText: text).scenarioWithCommandsAsScript()
     }
 
     /// Returns the session with the script in `text`, in place of the scenario's own.
-    func session(scriptText text: String, with models: [LegacyModel] = []) throws -> Session {
+    func session(scriptText text: String) throws -> Session {
         let unscripted = PlannedRun(self).scenarioWithoutScript
-        return try SessionLine(text).session(in: unscripted, with: models)
+        return try SessionLine(text).session(in: unscripted)
     }
 }

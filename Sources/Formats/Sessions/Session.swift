@@ -19,7 +19,7 @@ package struct Session: Equatable {
     package let end: WatchedRun.Moment?
     /// The digest of the events up to `end`; nil if it is not known.
     package let digest: UInt64?
-    /// The revision of the simulator that made the run. Another revision may differ in details.
+    /// The engine that computed the `digest`.
     package let engine: EngineVersion
     /// The commands as they were typed in `--do`; nil for a session of the dashboard. This has
     /// `kill 30%` where `entries` has the nodes that this run chose.
@@ -30,16 +30,13 @@ package struct Session: Equatable {
     /// with `--preset epidemic --do 'kill n3@2s'` ends without waiting for n3. It is false for a
     /// run in the dashboard, whose user may still restart n3. In JSON, this is `final-faults`.
     package var hasPermanentFaults = false
-    /// The oldest behaviour of an earlier release that the run imitates because that release seems
-    /// to have printed its `--do` line; nil if there is none.
-    private var assumedLegacyModel: LegacyModel?
     package var challenge: BroadcastChallenge?
     /// True if the stored verdict in the `challenge` includes the runs that it requires.
     package var hasWholeChallenge = false
     package var comparisonFacts = ComparisonFacts()
     /// A warning that the run may not be the one that was saved, for a reason that is known before
-    /// it is repeated.
-    private(set) var changeWarning: String?
+    /// it is repeated: `mine.py has changed since this run was saved, so the run may differ`.
+    package private(set) var replayWarning: String?
     /// The result with which the run is compared; nil unless another release has saved it.
     private(set) var storedResult: StoredResult?
 
@@ -64,7 +61,14 @@ package struct Session: Equatable {
         return hasAdvanced || hasCommands || replacesEarlierRun
     }
 
-    var plannedRun: PlannedRun { PlannedRun(scenario, commands: entries.map(\.liveCommand)) }
+    /// True if the settings or the commands may keep values from some nodes, unless anti-entropy
+    /// repairs that.
+    package var needsAntiEntropy: Bool {
+        let run = plannedRun
+        return run.hasFaults || run.successiveScenarios.contains(where: \.needsAntiEntropy)
+    }
+
+    var plannedRun: PlannedRun { PlannedRun(scenario, commands: entries.map(\.command)) }
 
     /// The run of the session, repeated up to `end`, or else up to the last command.
     package var history: RunHistory {
@@ -83,8 +87,8 @@ package struct Session: Equatable {
         var texts: [String] = []
         var current = scenario
         for entry in entries {
-            texts.append(entry.liveCommand.line(over: current))
-            if case .change(let change) = entry.liveCommand { change.apply(to: &current) }
+            texts.append(entry.command.line(over: current))
+            if case .change(let change) = entry.command { change.apply(to: &current) }
         }
         return texts
     }
@@ -130,13 +134,13 @@ package struct Session: Equatable {
         var recorded: [RunHistory.Entry] = []
         for (entry, eventCount) in zip(entries, report.scriptResult.eventCountsAtCommands) {
             let moment = WatchedRun.Moment(instant: entry.moment.instant, eventCount: eventCount)
-            recorded.append(RunHistory.Entry(moment: moment, command: entry.liveCommand))
+            recorded.append(RunHistory.Entry(moment: moment, command: entry.command))
         }
 
         // The commands after the end of an uninterrupted run have no effect. They stay at its end.
         if !report.isInterrupted {
             for entry in entries.dropFirst(recorded.count) {
-                recorded.append(RunHistory.Entry(moment: end, command: entry.liveCommand))
+                recorded.append(RunHistory.Entry(moment: end, command: entry.command))
             }
         }
         return recorded
@@ -153,41 +157,17 @@ package struct Session: Equatable {
         if let scriptAsTyped {
             notes += scriptAsTyped.notes(in: scenario)
         } else {
-            let isolationNote = entries.map(\.liveCommand).isolationNote(in: scenario)
+            let isolationNote = entries.map(\.command).isolationNote(in: scenario)
             let idleClientsNote = scenario.idleClientsNote(
-                on: entries.map { ($0.moment.instant, $0.liveCommand) })
+                on: entries.map { ($0.moment.instant, $0.command) })
             notes += [isolationNote, idleClientsNote].compactMap(\.self)
         }
         return notes
     }
 
-    /// A warning before the run is repeated, for the first cause that applies; nil if none does.
-    ///
-    /// 1. The protocol file or the simulation may have changed since the session was saved:
-    ///    `mine.py has changed since this run was saved, so the run may differ`.
-    /// 2. An earlier release seems to have printed the `--do` line, so the run imitates it:
-    ///    `memberlist as in 0.6.0; for today's, begin '--do' with version=0.16.0`.
-    /// 3. The session is from a version of the simulation engine that gives other events.
-    package var replayWarning: String? {
-        if let changeWarning { return changeWarning }
-        if let model = assumedLegacyModel {
-            return "\(model.title); for today's, begin '--do' with "
-                + "\(SessionLine.versionPrefix)\(ReleaseNumber.current)"
-        }
-        return engine.replayWarning
-    }
-
     func warning(ofChange warning: String) -> Session {
         var session = self
-        session.changeWarning = warning
-        return session
-    }
-
-    /// Returns the session with a warning that it runs under `models`, oldest first, because of a
-    /// guess at the release that has printed its line.
-    func warning(ofAssumed models: [LegacyModel]) -> Session {
-        var session = self
-        session.assumedLegacyModel = models.first
+        session.replayWarning = warning
         return session
     }
 
@@ -206,12 +186,12 @@ package struct Session: Equatable {
         guard let storedResult else { return nil }
 
         let entriesByTime = entries.map {
-            RunHistory.Entry(moment: $0.moment.byTimeOnly, command: $0.liveCommand)
+            RunHistory.Entry(moment: $0.moment.byTimeOnly, command: $0.command)
         }
         var session = Session(
             scenario: scenario, entries: entriesByTime, end: end?.byTimeOnly, engine: engine,
             isFinished: isFinished)
-        session.changeWarning = storedResult.mismatchNotice
+        session.replayWarning = storedResult.mismatchNotice
         session.scriptAsTyped = scriptAsTyped
         session.hasPermanentFaults = hasPermanentFaults
         session.challenge = challenge
@@ -234,7 +214,7 @@ package struct Session: Equatable {
 
         let differs = notice == storedResult.mismatchNotice
         var session = (differs ? approximateReplay : nil) ?? self
-        session.changeWarning = notice
+        session.replayWarning = notice
         session.storedResult = nil
         return session
     }
@@ -253,7 +233,7 @@ extension Session {
     /// Throws a `ValidationError` if the run, or the run before it, exceeds a limit of
     /// `RunEstimate`.
     package func checkEstimate() throws {
-        let commands = entries.map { (instant: $0.moment.instant, command: $0.liveCommand) }
+        let commands = entries.map { (instant: $0.moment.instant, command: $0.command) }
         try RunEstimate(scenario, commands: commands, end: end?.instant).check()
         if let predecessor = comparisonFacts.predecessor {
             try RunEstimate(predecessor).check()

@@ -10,27 +10,22 @@ import Text
 struct SessionLine {
     /// The word that lifts the time limit of a preset.
     static let endlessKeyword = "endless"
-    static let versionPrefix = "version="
+    static let versionPrefix = ReleaseNumber.wordPrefix
     static let enginePrefix = "engine="
     static let originPrefix = "origin="
 
-    /// The release whose behaviour the line asks for; nil if it does not say.
+    /// The release that has printed the line, and whose defaults it has; nil if it does not say.
     private(set) var release: ReleaseNumber?
-    /// The revision of the simulator that made the run which the line repeats; nil if it does not
-    /// say.
-    private(set) var engine: EngineVersion?
     private(set) var isEndless = false
     /// The word after `origin=`, which names the node of the automatic broadcast that begins a run
     /// without a time limit; nil for the default node.
     private(set) var origin: NodeReference?
     let timedCommands: [TimedCommandText]
-    /// True if a comma follows a time, as in `kill n3@2, end@20`. No release has printed such
-    /// commas, so they tell `LegacyLineDetector` that a person has typed the line.
-    let hasCommaAfterTime: Bool
 
     /// Throws a `ValidationError` that says what is wrong.
     init(_ text: String) throws {
         // The words before the commands may come in any order, but each only once.
+        var engine: EngineVersion?
         var words = CommandWord.split(text)[...]
         while let word = words.first?.text {
             if word.hasPrefix(Self.versionPrefix), release == nil {
@@ -54,7 +49,7 @@ struct SessionLine {
         }
 
         timedCommands = try TimedCommandText.parseSeries(words.text)
-        hasCommaAfterTime = text.contains(/@[\d.]+\s*,/)
+        release = release ?? engine.flatMap(ReleaseNumber.init(having:))
     }
 
     /// Parses `version=0.9.0`.
@@ -77,70 +72,38 @@ struct SessionLine {
 
 // MARK: - Building the session
 
-/// A line of an earlier release runs with that release's `LegacyModel`s. So there are two steps:
-/// `sessionChoosingModels` chooses the models, and `session(in:with:)` reads the commands under
-/// them.
 extension SessionLine {
-    /// The release that a word such as `version=0.9.0` names. Without it, a word such as `engine=3`
-    /// names a release if only one release had that engine.
-    private var namedRelease: ReleaseNumber? {
-        release ?? engine.flatMap(ReleaseNumber.init(having:))
+    /// Returns the scenario to which the options beside the line apply, in a program that has these
+    /// `defaults`. Commands change no default, except that an `end` replaces the time limit. A run
+    /// until convergence keeps its limit, because it would otherwise get a load of clients.
+    func base(in defaults: Scenario, given: GivenSettings) -> Scenario {
+        if let release, let earlier = Migration.defaults(ofLineFrom: release) { return earlier }
+
+        var base = defaults
+        let hasEnd = timedCommands.contains { $0.command == "end" }
+        let isUntilConverged = given.text(of: Setting.untilConverged.name) == "on"
+        if hasEnd, !isUntilConverged { base.workload.timeLimit = nil }
+        return base
     }
 
-    /// Returns the session, under the models of the first release that applies:
-    ///
-    /// 1. The release that the line names.
-    /// 2. An earlier release that seems to have printed the line. This is tried only if
-    ///    `mayGuessRelease` is true.
-    /// 3. Today's release.
-    ///
-    /// The options that were `given` with the line overrule a model if they set its flag. Throws a
-    /// `ValidationError`.
-    func sessionChoosingModels(in scenario: Scenario, given: GivenSettings, mayGuessRelease: Bool)
-        throws -> Session
-    {
-        let todaysSession = try session(in: scenario, with: [])
-        func sessionUnder(_ models: [LegacyModel]) throws -> Session {
-            models.isEmpty ? todaysSession : try session(in: scenario, with: models)
-        }
-
-        if let namedRelease {
-            let models = Self.models(of: namedRelease, for: todaysSession, given: given)
-            let result = try sessionUnder(models)
-            guard namedRelease != .current else { return result }
-
-            // Most corrections cannot be undone by a model, and a line has no digest to compare.
-            return result.warning(ofChange: namedRelease.uncheckedNotice)
-        }
-
-        if mayGuessRelease {
-            let detector = LegacyLineDetector(line: self, given: given, session: todaysSession)
-            if let guessedRelease = detector.printingRelease {
-                let models = Self.models(of: guessedRelease, for: todaysSession, given: given)
-                return try sessionUnder(models).warning(ofAssumed: models)
-            }
-        }
-
-        return todaysSession
-    }
-
-    private static func models(
-        of release: ReleaseNumber, for session: Session, given: GivenSettings
-    ) -> [LegacyModel] {
-        LegacyModel.modelsForLine(from: release, in: session.plannedRun)
-            .filter { !$0.isOverruled(by: given) }
-    }
-
-    /// Returns the session of `scenario` under `models`. Without an `end`, it is open-ended.
+    /// Returns the session of `scenario`, which the `given` options describe. Without an `end`, it
+    /// is open-ended.
     ///
     /// Throws a `ValidationError` that says what is wrong.
-    func session(in scenario: Scenario, with models: [LegacyModel]) throws -> Session {
+    func session(in scenario: Scenario, given: GivenSettings = GivenSettings()) throws -> Session {
+        guard let release, release != .current else { return try readCommands(in: scenario) }
+
+        // A line has no digest that could show whether a correction has changed its run.
+        let migrated = Migration.scenario(scenario, ofLineFrom: release, given: given)
+        return try readCommands(in: migrated).warning(ofChange: release.uncheckedNotice)
+    }
+
+    private func readCommands(in scenario: Scenario) throws -> Session {
         var scenario = scenario
         if isEndless { scenario.workload.timeLimit = nil }
-        for model in models { model.apply(to: &scenario) }
 
         let origin = try originNode(in: scenario)
-        var writer = Self.makeWriter(for: scenario, origin: origin, models: models)
+        var writer = Self.makeWriter(for: scenario, origin: origin)
         var end: WatchedRun.Moment?
         var previousInstant = Instant.zero
         for timed in timedCommands {
@@ -162,31 +125,26 @@ extension SessionLine {
                 end = WatchedRun.Moment(instant: instant, eventCount: .max)
                 continue
             }
-            let outcome = try writer.add(commandText, at: instant, with: models)
+            let migrated = release.map { Migration.commands(commandText, of: $0) } ?? commandText
+            let outcome = try writer.add(migrated, at: instant)
             // An `add-node` or `remove-node` at time 0 changes the cluster with which the run
             // begins. Any earlier commands have only changed the topology, and `resized` already
             // has their effect, so the new writer starts without them.
             if case .beginAgain(let resized) = outcome {
-                writer = Self.makeWriter(for: resized, origin: origin, models: models)
+                writer = Self.makeWriter(for: resized, origin: origin)
             }
         }
 
-        var session = Session(
-            scenario: writer.initialScenario, entries: writer.entries, end: end,
-            engine: engine ?? .current)
+        var session = Session(scenario: writer.initialScenario, entries: writer.entries, end: end)
         session.scriptAsTyped = writer.script(endingAt: end?.instant)
         return session
     }
 
     /// Returns a writer without commands of the user. If `origin` is nil, or `remove-node` has put
-    /// it beyond the last node, the models or the scenario choose the node of the first broadcast.
-    private static func makeWriter(
-        for scenario: Scenario, origin: NodeID?, models: [LegacyModel]
-    ) -> ScriptWriter {
-        if let origin, origin.index < scenario.nodeCount {
-            return ScriptWriter(scenario, origin: origin)
-        }
-        return ScriptWriter(scenario, origin: models.origin(in: scenario))
+    /// it beyond the last node, the scenario chooses the node of the first broadcast.
+    private static func makeWriter(for scenario: Scenario, origin: NodeID?) -> ScriptWriter {
+        let existingOrigin = origin.flatMap { $0.index < scenario.nodeCount ? $0 : nil }
+        return ScriptWriter(scenario, origin: existingOrigin)
     }
 
     private func originNode(in scenario: Scenario) throws -> NodeID? {
@@ -238,8 +196,6 @@ extension SessionLine {
     private static func missingTimeError(for commandText: String, in scenario: Scenario)
         -> ValidationError
     {
-        // Earlier releases printed times without a unit, as in `@3.2`. The advice has `@3.2s`, so
-        // that the corrected line is not guessed to come from such a release.
         let isOneCommand =
             (try? CommandEffect(line: commandText, in: scenario)) != nil || commandText == "end"
         let advice =
@@ -277,12 +233,10 @@ extension ScriptWriter {
         case beginAgain(with: Scenario)
     }
 
-    /// Adds the command in `commandText`, with its meaning under `models`.
+    /// Adds the command in `commandText`.
     ///
     /// Throws a `ValidationError` that says what is wrong.
-    fileprivate mutating func add(
-        _ commandText: String, at instant: Instant, with models: [LegacyModel]
-    ) throws -> Outcome {
+    fileprivate mutating func add(_ commandText: String, at instant: Instant) throws -> Outcome {
         // A command whose effect may depend on the run, such as `kill 30%`, is kept unresolved.
         if let command = try ScriptCommand(runDependentLine: commandText, in: currentScenario) {
             add(command, at: instant)
@@ -297,17 +251,10 @@ extension ScriptWriter {
             return .beginAgain(with: edited)
         }
 
-        // Any other command is read as if the user had typed the models' flags too. For `protocol
-        // memberlist` under the model `--legacy-memberlist`:
-        //
-        //     typed           the switch to today's memberlist
-        //     command         the switch to the old memberlist
-        //     typedSettings   ["dissemination", "legacy-memberlist"], for writing `command` as text
-        let typedSettings = models.settingNames(typedAs: effect.namedSettings.map(\.name))
-        for typed in try LiveCommand.commands(with: effect, of: commandText, over: currentScenario)
-        {
-            let command = models.reinterpreting(command: typed, in: currentScenario)
-            add(.fixed(command), at: instant, typedSettings: typedSettings)
+        let commands = try ClusterCommand.commands(
+            with: effect, of: commandText, over: currentScenario)
+        for command in commands {
+            add(.fixed(command), at: instant, typedSettings: effect.namedSettings.map(\.name))
         }
         return .added
     }
@@ -315,13 +262,13 @@ extension ScriptWriter {
     /// True if the user's commands so far, if any, are all changes of the topology.
     private var hasOnlyChangedTopology: Bool {
         entries.dropFirst(initialScenario.firstBroadcastCount)
-            .allSatisfy(\.liveCommand.changesTopology)
+            .allSatisfy(\.command.changesTopology)
     }
 }
 
-extension LiveCommand {
+extension ClusterCommand {
     fileprivate var changesTopology: Bool {
-        if case .change(let change) = self { change.overlay != nil } else { false }
+        if case .change(let change) = self { change.topology != nil } else { false }
     }
 }
 

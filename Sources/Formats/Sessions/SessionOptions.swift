@@ -25,9 +25,9 @@ package struct SessionOptions: ParsableArguments {
             "Commands with their times, as the dashboard prints them when it ends.",
             discussion: """
                 For example 'heap@2s cut n0-n9|n10-n24@5.1s heal@8s end@20s': any command that \
-                changes the running cluster, with its time. The options of the scenario then \
-                change the dashboard's cluster, whose clients never stop. Quotes protect | and > from \
-                the shell. A first word such as version=0.9.0 selects the models of that version.
+                changes the running cluster, with its time. An end replaces the default time limit. \
+                Quotes protect | and > from the shell. A first word such as version=0.15.0 selects \
+                the defaults of that version.
                 """,
             valueName: "commands"))
     var commands: [String] = []
@@ -73,10 +73,8 @@ package struct SessionOptions: ParsableArguments {
     {
         guard let savedDigest = session.digest, savedDigest != digest else { return nil }
 
-        // The earliest engines have digests that today's need not reproduce, so a mismatch shows
-        // nothing.
-        let areDigestsComparable = session.engine.hasSameDigests(as: .current)
-        guard areDigestsComparable else { return nil }
+        // Another way of computing digests explains any mismatch.
+        guard session.engine.hasComparableDigests else { return nil }
 
         // Another release may have simulated the run differently, even with the same engine.
         if let approximation = session.approximateReplay { return approximation }
@@ -91,23 +89,21 @@ package struct SessionOptions: ParsableArguments {
     }
 
     /// Returns the session of `--scenario` or `--do`, with the `options` of its scenario; nil if
-    /// neither is given.
+    /// neither is given. Beside `--do`, the options change the program's `defaults`.
     ///
     /// Throws a `ValidationError` that says what is wrong. With `checksMessages`, it also throws if
     /// a command such as `drop message 17` comes too late, or names a message that is never sent.
     package func session(
-        with options: ScenarioOptions, checksMessages: Bool = true
+        with options: ScenarioOptions, defaults: Scenario = Scenario(), checksMessages: Bool = true
     ) throws -> Session? {
         if let scenario { return try storedSession(at: scenario, with: options) }
         guard hasCommands else { return nil }
 
-        // The command line may be one that an earlier release printed to repeat a run. Printed
-        // lines never have bare words such as `heap`, so those rule the guess out.
-        let mayGuessRelease = !options.hasBareWords
+        let text = commands.joined(separator: " ")
+        let scenario = try options.given.scenarioOfAnyCost(
+            base: defaults.base(forCommands: text, given: options.given))
         return try options.given.session(
-            commandText: commands.joined(separator: " "),
-            in: options.given.scenarioOfAnyCost(base: .dashboardBase),
-            mayGuessRelease: mayGuessRelease, checksMessages: checksMessages)
+            commandText: text, in: scenario, checksMessages: checksMessages)
     }
 
     /// Reads the session at `path`. Throws a `ValidationError` if other options would change it.
@@ -127,24 +123,45 @@ package struct SessionOptions: ParsableArguments {
     }
 }
 
+extension Scenario {
+    /// Returns the scenario to which the `given` options apply, if this is the program's default,
+    /// and `text` is the value of `--do`, if any. A mistake in `text` is reported when its session
+    /// is read.
+    func base(forCommands text: String?, given: GivenSettings) -> Scenario {
+        guard let text, let line = try? SessionLine(text) else { return self }
+        return line.base(in: self, given: given)
+    }
+}
+
 extension GivenSettings {
     /// Returns the session with the `commands` of `--do` in `scenario`, which these settings
     /// describe. Throws a `ValidationError`.
-    ///
-    /// With `mayGuessRelease`, a command line that looks as if an earlier release had printed it is
-    /// simulated as that release would have done it.
-    func session(
-        commandText commands: String, in scenario: Scenario, mayGuessRelease: Bool = false,
-        checksMessages: Bool = true
-    ) throws -> Session {
+    func session(commandText commands: String, in scenario: Scenario, checksMessages: Bool = true)
+        throws -> Session
+    {
         do {
-            let line = try SessionLine(commands)
-            let session = try line.sessionChoosingModels(
-                in: scenario, given: self, mayGuessRelease: mayGuessRelease)
+            let session = try SessionLine(commands).session(in: scenario, given: self)
             try session.checkEstimate()
-            return checksMessages ? try session.checkingMessageCommands(of: line) : session
+
+            // A correction may have renumbered the messages of a line that names another release.
+            let isOfOtherRelease = session.replayWarning != nil
+            if checksMessages, !isOfOtherRelease { try session.checkMessageCommands() }
+            return session
         } catch {
             throw ValidationError("'--do': \(error)")
         }
+    }
+
+    /// Returns the scenario of these settings with `seed`, and with any `commands` as its script.
+    ///
+    /// If `skipsInactive` is true, a setting that has no effect is left out. Throws a
+    /// `ValidationError`.
+    package func scenario(seed: UInt64, commandText commands: String?, skipsInactive: Bool) throws
+        -> Scenario
+    {
+        let base = Scenario().base(forCommands: commands, given: self)
+        let seeded = try scenario(base: base, skipsInactive: skipsInactive).seeded(seed)
+        guard let commands else { return seeded }
+        return try session(commandText: commands, in: seeded).scenarioWithCommandsAsScript()
     }
 }

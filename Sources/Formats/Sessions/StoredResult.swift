@@ -29,7 +29,7 @@ package struct StoredResult: Equatable {
         protocolFileName = scenario.protocolFile?.name
 
         let stored = json?.value(at: "digest").map { [$0] } ?? json?.list(at: "digests") ?? []
-        digests = origin.engine.hasSameDigests(as: .current) ? stored : []
+        digests = origin.engine.hasComparableDigests ? stored : []
         eventCount = json?.value(at: "event-count")?.integer
         messageCount = json?.value(at: "net", "servers", "send-count")?.integer
     }

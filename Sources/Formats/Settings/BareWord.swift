@@ -16,7 +16,7 @@ package enum BareWord {
 
     /// The names of all topologies, presets, kinds of gossip and protocols.
     package static var allNames: [String] {
-        let topologyNames = Overlay.choices
+        let topologyNames = ClusterTopology.choices
         let presetNames = NamedScenario.all.map(\.name)
         return topologyNames + presetNames + textbookGossipNames + protocolNames
     }
@@ -41,7 +41,7 @@ package enum BareWord {
     package static func option(for word: String) -> String? {
         if NamedScenario.named(word) != nil { return "--preset" }
         if isProtocolFile(word) { return "--protocol" }
-        if Overlay.isFilelessTopology(word) { return "--topology" }
+        if ClusterTopology.isFilelessTopology(word) { return "--topology" }
         if Setting.isBuiltInProtocol(word) { return "--protocol" }
 
         let isStandardInput = word == "-"
@@ -133,8 +133,8 @@ package enum BareWord {
     /// Returns true if `word` is meant as a topology, and not as a file with a scenario.
     static func isTopology(_ word: String) -> Bool {
         // A pipe can be read only once, so only the word itself may decide.
-        if TextFile.mayBlock(path: word) { return Overlay.named(word) != nil }
-        if (try? Overlay.read(word)) != nil { return true }
+        if TextFile.mayBlock(path: word) { return ClusterTopology.named(word) != nil }
+        if (try? ClusterTopology.read(word)) != nil { return true }
 
         // The word may still be a topology with a mistake, such as a broken `net.dot`.
         return describesGraph(word) && (try? JSONValue(scenarioFileAt: word)) == nil
@@ -143,7 +143,8 @@ package enum BareWord {
     /// Returns true if `word` looks like a topology (`grid`, `small-world:4:0.1`) or a file with a
     /// graph (`net.dot`), so that the errors of `--topology` apply to it.
     package static func describesGraph(_ word: String) -> Bool {
-        Overlay.isFilelessTopology(word) || graphFileExtensions.contains(where: word.hasSuffix)
+        ClusterTopology.isFilelessTopology(word)
+            || graphFileExtensions.contains(where: word.hasSuffix)
     }
 
     package static func isProtocolFile(_ word: String) -> Bool { word.hasSuffix(".py") }

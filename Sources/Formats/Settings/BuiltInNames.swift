@@ -22,7 +22,7 @@ package enum BuiltInNames {
 
         var names: [String] {
             switch self {
-            case .topologies: Overlay.choices
+            case .topologies: ClusterTopology.choices
             case .protocols: Setting.builtInProtocols.map(\.name)
             case .presets: NamedScenario.all.map(\.name)
             case .courses: BuiltInNames.courseNames

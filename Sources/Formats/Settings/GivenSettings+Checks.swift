@@ -30,7 +30,7 @@ extension GivenSettings {
 
     /// Rejects a `--node-count` that contradicts a topology of a fixed size.
     private func checkNodeCount(of scenario: Scenario, skipsInactive: Bool) throws {
-        guard let required = scenario.overlay.requiredNodeCount else { return }
+        guard let required = scenario.topology.requiredNodeCount else { return }
 
         // Applying the topology has overwritten the given count, so it is applied once more. With
         // `skipsInactive`, that count is ignored instead, as a setting for which there is no use.
@@ -39,7 +39,7 @@ extension GivenSettings {
 
         guard wanted.nodeCount != required else { return }
         throw ValidationError(
-            "'--topology \(scenario.overlay.name)' has \(required) nodes, not \(wanted.nodeCount): "
+            "'--topology \(scenario.topology.name)' has \(required) nodes, not \(wanted.nodeCount): "
                 + "leave '--node-count' out, or choose another topology.")
     }
 
@@ -88,20 +88,20 @@ extension GivenSettings {
     }
 
     private func checkTopologySize(of scenario: Scenario) throws {
-        let overlay = scenario.overlay
+        let topology = scenario.topology
         let nodeCount = scenario.nodeCount
-        let allowed = overlay.nodeCounts
+        let allowed = topology.nodeCounts
         guard nodeCount >= allowed.lowerBound else {
             throw ValidationError(
-                "'--topology \(overlay.name)' needs '--node-count' \(allowed.lowerBound) "
+                "'--topology \(topology.name)' needs '--node-count' \(allowed.lowerBound) "
                     + "or more, not \(nodeCount).")
         }
 
-        if overlay.isImplicitCompleteGraph(nodeCount: nodeCount) {
+        if topology.isImplicitCompleteGraph(nodeCount: nodeCount) {
             try scenario.checkLargeCompleteGraph()
         } else if nodeCount > allowed.upperBound {
             throw ValidationError(
-                "'--topology \(overlay.name)' has too many links: '--node-count' is at "
+                "'--topology \(topology.name)' has too many links: '--node-count' is at "
                     + "most \(allowed.upperBound), not \(nodeCount).")
         }
     }
@@ -169,20 +169,20 @@ extension Scenario {
     /// in `--topology total --node-count 10000`. Its links are *implicit*: there are too many to
     /// store them. Nodes can still pick a few random neighbours, but cannot send over all links.
     fileprivate func checkLargeCompleteGraph() throws {
-        let problem = "'--topology \(overlay.name)' has too many links: '--node-count' is at most"
+        let problem = "'--topology \(topology.name)' has too many links: '--node-count' is at most"
 
         let usesAllLinks = broadcastProtocol.traits.routing == .scenarioTopology
         if usesAllLinks {
             throw ValidationError(
-                "\(problem) \(overlay.nodeCounts.upperBound), not \(nodeCount). Gossip with random "
+                "\(problem) \(topology.nodeCounts.upperBound), not \(nodeCount). Gossip with random "
                     + "neighbours uses few of them, and runs with up to "
-                    + "\(Overlay.maxImplicitNodeCount) nodes: take '--preset epidemic', alone or "
+                    + "\(ClusterTopology.maxImplicitNodeCount) nodes: take '--preset epidemic', alone or "
                     + "with '--protocol rumor' or 'push-sum'.")
         }
 
-        guard nodeCount <= Overlay.maxImplicitNodeCount else {
+        guard nodeCount <= ClusterTopology.maxImplicitNodeCount else {
             throw ValidationError(
-                "\(problem) \(Overlay.maxImplicitNodeCount), not \(nodeCount). For the same gossip "
+                "\(problem) \(ClusterTopology.maxImplicitNodeCount), not \(nodeCount). For the same gossip "
                     + "at any size, leave '--topology' out, and draw peers from all nodes with "
                     + "'--gossip-peers all'.")
         }

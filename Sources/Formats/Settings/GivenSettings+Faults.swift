@@ -87,7 +87,7 @@ extension GivenSettings {
     private func checkBounds(of given: [FaultStatement], in scenario: Scenario) throws {
         let bounds = FaultBounds(
             nodeCount: scenario.nodeCount, timeLimit: scenario.workload.timeLimit,
-            nodeNames: scenario.overlay.nodeNames)
+            nodeNames: scenario.topology.nodeNames)
         let statements = given.isEmpty ? scenario.faults.map(FaultStatement.init) : given
         for statement in statements { try bounds.check(statement) }
     }

@@ -104,9 +104,9 @@ extension GivenSettings {
     /// challenge was given too.
     private var topologyOrChallengeWarning: String? {
         guard let word = settingsByName["topology"]?.text, challenge == nil,
-            Setting.challenge.choices.contains(word), let overlay = Overlay.named(word)
+            Setting.challenge.choices.contains(word), let topology = ClusterTopology.named(word)
         else { return nil }
-        return "'\(word)' is the topology \(overlay.name): for the challenge, write "
+        return "'\(word)' is the topology \(topology.name): for the challenge, write "
             + "'--challenge \(word)'"
     }
 

@@ -180,7 +180,7 @@ package struct GivenSettings: Sendable {
         // A format without a topology applies to the topology of the base.
         let format = settingsByName[Setting.topologyFormat.name]
         var topology = settingsByName["topology"]
-        if topology == nil && format != nil { topology = GivenSetting(base.overlay) }
+        if topology == nil && format != nil { topology = GivenSetting(base.topology) }
         settings["topology"] = try topology?.rereadingTopology(as: format)
 
         let file = try protocolFile(

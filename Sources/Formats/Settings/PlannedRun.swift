@@ -8,12 +8,10 @@ package import Engine
 /// script that is a part of the scenario, and the session in which the scenario runs.
 package struct PlannedRun {
     let scenario: Scenario
-    private let sessionCommands: [LiveCommand]
-    let allCommands: [LiveCommand]
+    let allCommands: [ClusterCommand]
 
-    package init(_ scenario: Scenario, commands: [LiveCommand] = []) {
+    package init(_ scenario: Scenario, commands: [ClusterCommand] = []) {
         self.scenario = scenario
-        sessionCommands = commands
         allCommands = scenario.scriptedCommands.map(\.command) + commands
     }
 
@@ -22,9 +20,6 @@ package struct PlannedRun {
         unscripted.script = nil
         return unscripted
     }
-
-    /// The run with only the commands of the session.
-    var withoutScript: PlannedRun { PlannedRun(scenarioWithoutScript, commands: sessionCommands) }
 
     /// The scenario with each of the protocols that nodes run at some time.
     var scenariosPerProtocol: [Scenario] {
@@ -85,18 +80,18 @@ package struct PlannedRun {
 
     var mayKillNodes: Bool {
         if scenario.nemesis.families.contains(.kill) { return true }
-        let scheduled: [LiveCommand] = scenario.faults.map { .strike($0.fault) }
+        let scheduled: [ClusterCommand] = scenario.faults.map { .strike($0.fault) }
         return (scheduled + allCommands).contains(where: Self.killsNodes)
     }
 
-    private static func causesFaults(_ command: LiveCommand) -> Bool {
+    private static func causesFaults(_ command: ClusterCommand) -> Bool {
         switch command {
         case .strike, .partition, .change(.nemesis): true
         default: false
         }
     }
 
-    private static func killsNodes(_ command: LiveCommand) -> Bool {
+    private static func killsNodes(_ command: ClusterCommand) -> Bool {
         switch command {
         case .strike(.kill): true
         case .change(.nemesis(let nemesis)): nemesis.families.contains(.kill)

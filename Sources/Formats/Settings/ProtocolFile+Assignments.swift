@@ -8,11 +8,9 @@ import Text
 /// (`declarations`). Its `settings` hold only those that the user has given. In this file,
 /// `Setting` is `ProtocolFile.Setting`: a name, a value as text, and the kind of that value.
 extension ProtocolFile {
-    /// Returns this file with the assignments of `other`, except those that this file rejects. It
-    /// also takes over `--legacy-copying`.
+    /// Returns this file with the assignments of `other`, except those that this file rejects.
     package func keepingSettings(of other: ProtocolFile) -> ProtocolFile {
         var file = self
-        file.hasLegacyCopying = other.hasLegacyCopying
         for assignment in other.assignments {
             if let changed = try? file.assigning([assignment]) { file = changed }
         }

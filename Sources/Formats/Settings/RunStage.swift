@@ -33,7 +33,7 @@ struct RunStage {
     }
 
     /// Moves on to the stage that begins with `command`, at the `end` of this stage.
-    mutating func beginNext(with command: LiveCommand) {
+    mutating func beginNext(with command: ClusterCommand) {
         earlierValueCount += valueCount
         start = end
         beginsWithOutage = false
@@ -63,7 +63,7 @@ struct RunStage {
 
     // MARK: Messages
 
-    private var isCompleteGraph: Bool { rule.sendsToAll || scenario.overlay == .total }
+    private var isCompleteGraph: Bool { rule.sendsToAll || scenario.topology == .total }
 
     /// The number of nodes to which a node sends a value. Counting the links would take long, so
     /// a node of any sparse topology has the four neighbours of a grid.

@@ -49,10 +49,6 @@ extension Scenario {
 
         // The default recovery period depends on the protocol too. A challenge keeps its own.
         if challenge == nil { defaults.recovery = defaultRecovery }
-
-        // The flag `--legacy-copying` is stored in the rule of a protocol file, so `switchRule` may
-        // have copied it into `defaults`. Clear it, or the flag would get no argument.
-        defaults.hasLegacyCopying = false
         return defaults
     }
 
@@ -89,7 +85,7 @@ extension Scenario {
     /// If the file cannot be read again, as for a pipe, the value carries the contents instead.
     package func fileArgument(of name: String) -> String? {
         switch name {
-        case Setting.topology.name: overlay.argument
+        case Setting.topology.name: topology.argument
         case Setting.linkLatency.name: linkLatencyArgument
         case Setting.latencyMap.name: latencyMapArgument
         default: nil
@@ -101,13 +97,13 @@ extension Scenario {
     private var linkLatencyArgument: String? {
         guard let latencies = network.linkLatencies else { return nil }
 
-        let areFromTopologyFile = latencies.file == overlay.givenGraph?.name
+        let areFromTopologyFile = latencies.file == topology.givenGraph?.name
         if areFromTopologyFile && isTopologyGivenByName { return latencies.name }
         return InlineFile(name: latencies.name, contents: latencies.text).argument
     }
 
     /// False if the argument of `--topology` carries the graph itself.
-    private var isTopologyGivenByName: Bool { overlay.argument == overlay.name }
+    private var isTopologyGivenByName: Bool { topology.argument == topology.name }
 
     private var latencyMapArgument: String? {
         guard let map = network.latencyMap else { return nil }

@@ -138,13 +138,13 @@ extension Scenario {
         let isRumor = Setting.requireNamed("rumor-counter").inactivity(self) == nil
         if isRumor { return "to spread a rumor further, raise '--rumor-counter'" }
 
-        let topologyName = overlay.name
+        let topologyName = topology.name
         if topologyName.hasPrefix("tree") {
             return "for that many children per node, choose the topology 'tree\(text)'"
         }
 
         let choice = "choose '--protocol push-pull' or '--protocol infect-and-die'"
-        let hasDefaultTopology = topologyName == Scenario().overlay.name
+        let hasDefaultTopology = topologyName == Scenario().topology.name
         if hasDefaultTopology { return choice }
         return "\(choice), and '--gossip-peers neighbors' to keep to the topology"
     }

@@ -9,8 +9,8 @@ extension Setting {
     package static let all: [Setting] = [
         [preset], cluster, clients, [untilConverged], network, [roundTrip], bandwidth, faults,
         disseminationSettings, rounds, antiEntropySettings, gossipPeerSettings, run, [tcp],
-        membership, [legacyConvergence], valueScheduleSettings,
-        gossipSub, [retryInterval, batchClock, legacyRestarts, legacyCopying, handOff],
+        membership, valueScheduleSettings,
+        gossipSub, [retryInterval, batchClock, handOff],
     ].flatMap { (settings: [Setting]) in settings }
 
     // MARK: Preset and cluster
@@ -53,7 +53,7 @@ extension Setting {
             get: { $0.workload.rate },
             // As in a running cluster, a new rate cancels `--rest` and `--value-interval`, unless
             // the previous rate was 0.
-            set: { scenario, rate in LiveChange.rate(rate).apply(to: &scenario) }),
+            set: { scenario, rate in ScenarioChange.rate(rate).apply(to: &scenario) }),
 
         Setting(
             "rest", .clients, isLive: false,
@@ -136,14 +136,6 @@ extension Setting {
         choices: ["none"] + familyNames)
 
     // MARK: Run
-
-    static let legacyRestarts = Setting(
-        "legacy-restarts", .run, isLive: false,
-        """
-        Restart nodes of the hub protocol as version 0.9.0 did, to repeat its runs: they stay \
-        idle until a message arrives. (default: off)
-        """, .flag, steps: [], neutral: false,
-        get: { $0.hasLegacyRestarts }, set: { $0.hasLegacyRestarts = $1 })
 
     static let run = [
         Setting(

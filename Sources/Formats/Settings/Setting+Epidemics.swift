@@ -79,18 +79,6 @@ extension Setting {
         """, .flag, steps: [], neutral: false,
         get: { $0.workload.isUntilConverged }, set: { $0.workload.isUntilConverged = $1 })
 
-    static let legacyConvergence = Setting(
-        "legacy-convergence", .run, isLive: false,
-        """
-        Treat faults under --until-converged as version 0.7.0 did, to repeat its runs: the value \
-        may start at a node that is down, and all nodes restart for the verdict. (default: off)
-        """, .flag, steps: [], neutral: false,
-        get: { $0.workload.hasLegacyConvergence }, set: { $0.workload.hasLegacyConvergence = $1 },
-        inactivity: { scenario in
-            guard !scenario.workload.isUntilConverged else { return nil }
-            return Inactivity(reason: "not until converged", advice: "needs '--until-converged'.")
-        })
-
     @Sendable private static func ifNoRandomPeers(_ scenario: Scenario) -> Inactivity? {
         let broadcastProtocol = scenario.broadcastProtocol
         guard broadcastProtocol.canGossipWithNeighbors else {

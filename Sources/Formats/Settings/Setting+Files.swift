@@ -64,32 +64,11 @@ extension Setting {
             return [text]
         },
         value: { .texts($0) })
-
-    /// While the flag is off, a scenario has no value for it, rather than `false`.
-    package static let legacyCopying = Setting(
-        "legacy-copying", .run, isLive: false,
-        """
-        Copy the fields and timer arguments of a protocol file after each event, as version \
-        0.8.0 did. (default: off)
-        """, .flag,
-        steps: [],
-        neutral: false,
-        get: { $0.hasLegacyCopying ? true : nil }, set: { $0.hasLegacyCopying = $1 })
 }
 
 extension Scenario {
     /// The file that defines the protocol; nil for a built-in protocol.
     package var protocolFile: ProtocolFile? { broadcastProtocol.traits.file }
-
-    /// True if the protocol file runs with `--legacy-copying`; false for a built-in protocol.
-    package var hasLegacyCopying: Bool {
-        get { protocolFile?.hasLegacyCopying ?? false }
-        set {
-            guard var file = protocolFile else { return }
-            file.hasLegacyCopying = newValue
-            broadcastProtocol.rule = DisseminationRule(file)
-        }
-    }
 }
 
 extension GivenSetting {

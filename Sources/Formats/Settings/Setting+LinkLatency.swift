@@ -23,12 +23,12 @@ extension Setting {
         example: "latency_ms, a column of the topology's file, or distance", neutral: "none",
         get: { $0.network.linkLatencies?.name },
         set: { scenario, name in
-            let latencies = try? LinkLatencyReader(scenario.overlay)?.latencies(name)
+            let latencies = try? LinkLatencyReader(scenario.topology)?.latencies(name)
             scenario.network.linkLatencies = latencies
             if latencies != nil { scenario.network.latencyMap = nil }
         },
         inactivity: { scenario in
-            let hasGraphFile = scenario.overlay.givenGraph != nil
+            let hasGraphFile = scenario.topology.givenGraph != nil
             let hasLatencies = scenario.network.linkLatencies != nil
             return (hasGraphFile || hasLatencies) ? nil : noGraphFile
         }
@@ -55,7 +55,7 @@ extension Scenario {
     func checkLinkLatencies(given: GivenSetting?) throws {
         if let latencies = network.linkLatencies {
             let hasSameNodes =
-                latencies.nodeCount == nodeCount && !overlay.edits.contains(where: \.changesNodes)
+                latencies.nodeCount == nodeCount && !topology.edits.contains(where: \.changesNodes)
             if hasSameNodes { return }
             throw ValidationError(
                 "'--link-latency \(latencies.name)' is for the \(latencies.nodeCount) nodes of "
@@ -63,10 +63,10 @@ extension Scenario {
         }
 
         // No latencies are expected after the neutral value, `none`, or without a graph file.
-        guard let given, !given.isNeutral, let file = overlay.givenGraph?.name else { return }
+        guard let given, !given.isNeutral, let file = topology.givenGraph?.name else { return }
 
         // Reading has failed in `set`, which dropped the error. Read again to throw that error.
-        _ = try LinkLatencyReader(overlay)?.latencies(given.text)
+        _ = try LinkLatencyReader(topology)?.latencies(given.text)
 
         // There was no reader, because the graph comes from a stored run and not from its file.
         throw ValidationError(

@@ -4,8 +4,7 @@ import Engine
 /// `--probe-interval 500ms`.
 ///
 /// Nodes *probe* each other. A node that answers neither a direct nor an indirect probe becomes a
-/// *suspect*, and is declared dead unless it refutes the suspicion in time. *Legacy memberlist*
-/// is the simulation of version 0.6.0, which has no `--rejoin-interval` or `--dead-gossip-time`.
+/// *suspect*, and is declared dead unless it refutes the suspicion in time.
 extension Setting {
     static let membership = [
         Setting(
@@ -63,10 +62,10 @@ extension Setting {
             Consul and Alertmanager. (default: 0s, never)
             """,
             rejoinFormat, example: "30s, 0s for never", neutral: .zero,
-            // The scenario stores "never" as nil. Legacy memberlist always has that value.
+            // The scenario stores "never" as nil.
             get: { $0.probeSettings?.rejoinInterval },
             set: { $0.membership.rejoinInterval = $1 == .zero ? nil : $1 },
-            inactivity: ifLegacyOrNoProbes),
+            inactivity: ifNoProbes),
         Setting(
             "dead-gossip-time", .run, isLive: false,
             """
@@ -74,29 +73,9 @@ extension Setting {
             (default: 30s)
             """,
             .duration(in: .seconds), example: "30s",
-            get: { scenario in
-                // The scenario stores a time even where it has no effect. Do not report that time.
-                let isActive = ifLegacyOrNoProbes(scenario) == nil
-                return isActive ? scenario.membership.gossipToDeadTime : nil
-            },
-            set: { $0.membership.gossipToDeadTime = $1 }, inactivity: ifLegacyOrNoProbes),
+            get: { $0.probeSettings?.gossipToDeadTime },
+            set: { $0.membership.gossipToDeadTime = $1 }, inactivity: ifNoProbes),
     ]
-
-    static let legacyMemberlist = Setting(
-        "legacy-memberlist", .spreading,
-        """
-        Simulate memberlist as version 0.6.0 did, to repeat its runs: values reach nodes that were \
-        declared dead. (default: off)
-        """, .flag, steps: [], neutral: false,
-        get: { $0.detectsFailures ? $0.broadcastProtocol.rule.usesLegacyMemberlist : nil },
-        set: { scenario, isOn in
-            if isOn {
-                scenario.useLegacyMemberlist()
-            } else {
-                scenario.broadcastProtocol.rule.usesLegacyMemberlist = false
-            }
-        },
-        ifAbsent: noProbes)
 
     /// An interval of at least 1 ms, such as `30s`, or `0s` for never.
     private static let rejoinFormat = SettingFormat<TimeSpan>(
@@ -106,13 +85,8 @@ extension Setting {
         },
         value: { .duration($0) }, placeholder: "duration")
 
-    @Sendable private static func ifLegacyOrNoProbes(_ scenario: Scenario) -> Inactivity? {
-        guard scenario.detectsFailures else { return noProbes }
-        let isLegacy = scenario.broadcastProtocol.rule.usesLegacyMemberlist ?? false
-        guard isLegacy else { return nil }
-        return Inactivity(
-            reason: "legacy memberlist",
-            advice: "has no effect with '--legacy-memberlist': add '--no-legacy-memberlist'.")
+    @Sendable private static func ifNoProbes(_ scenario: Scenario) -> Inactivity? {
+        scenario.detectsFailures ? nil : noProbes
     }
 
     private static let noProbes = Inactivity(
@@ -170,13 +144,5 @@ extension MembershipSettings {
 }
 
 extension Scenario {
-    /// Makes memberlist behave as in version 0.6.0, and resets the two settings that it lacks.
-    fileprivate mutating func useLegacyMemberlist() {
-        guard detectsFailures else { return }
-        broadcastProtocol.rule.usesLegacyMemberlist = true
-        membership.rejoinInterval = nil
-        membership.gossipToDeadTime = MembershipSettings().gossipToDeadTime
-    }
-
     fileprivate var probeSettings: MembershipSettings? { detectsFailures ? membership : nil }
 }

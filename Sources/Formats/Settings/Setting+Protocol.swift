@@ -52,7 +52,6 @@ extension Setting {
             ifAbsent: Inactivity(
                 reason: "not memberlist",
                 advice: "needs memberlist: choose '--protocol memberlist'.")),
-        legacyMemberlist,
 
         Setting(
             "graft-after", .spreading,

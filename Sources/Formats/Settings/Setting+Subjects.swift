@@ -37,10 +37,6 @@ extension Setting {
             ["gossip-nodes", "push-pull-interval", "retransmit-mult", "probes", "tcp"]
                 + names(of: membership)
         ),
-        (
-            "Repeating runs of earlier versions",
-            names(of: [legacyMemberlist, legacyConvergence, legacyRestarts, legacyCopying])
-        ),
     ]
 
     private static func names(of settings: [Setting]) -> [String] { settings.map(\.name) }

@@ -17,11 +17,11 @@ extension Setting {
     static let topology = Setting(
         "topology", .cluster,
         "The topology: grid, heap, tree4, line, star, a file with a graph, and more. (default: grid)",
-        discussion: Overlay.help,
-        SettingFormat<Overlay>(
-            parse: { try Overlay.read($0) }, value: { .text($0.name) },
-            choices: Overlay.choices, placeholder: "name|file"),
-        get: { $0.overlay }, set: { $0.useTopology($1) }
+        discussion: ClusterTopology.help,
+        SettingFormat<ClusterTopology>(
+            parse: { try ClusterTopology.read($0) }, value: { .text($0.name) },
+            choices: ClusterTopology.choices, placeholder: "name|file"),
+        get: { $0.topology }, set: { $0.useTopology($1) }
     ).deferringFileErrors()
 
     /// The `set` of `--topology-format` does nothing, because the format takes effect in step 2.
@@ -35,14 +35,14 @@ extension Setting {
             parse: GraphFormat.init(text:), value: { .text($0.rawValue) },
             choices: GraphFormat.allCases.map(\.rawValue), placeholder: "format"), steps: [],
         get: { scenario in
-            let metadata = scenario.overlay.metadata
+            let metadata = scenario.topology.metadata
             // A format that was detected from the content is not a value of this option.
             guard metadata.isFormatGiven else { return nil }
             return metadata.format.flatMap(GraphFormat.init(rawValue:))
         },
         set: { _, _ in },
         inactivity: { scenario in
-            let hasGraphFile = scenario.overlay.givenGraph != nil
+            let hasGraphFile = scenario.topology.givenGraph != nil
             return hasGraphFile ? nil : noGraphFile
         })
 
@@ -82,15 +82,15 @@ extension GraphFormat {
 }
 
 extension GivenSetting {
-    init(_ overlay: Overlay) {
-        self.init(name: Setting.topology.name, text: overlay.name) { $0.useTopology(overlay) }
+    init(_ topology: ClusterTopology) {
+        self.init(name: Setting.topology.name, text: topology.name) { $0.useTopology(topology) }
     }
 
     /// The number of nodes of the topology that this setting selects; nil if that is not fixed.
     package var requiredNodeCount: Int? {
         var scenario = Scenario()
         apply(&scenario)
-        return scenario.overlay.requiredNodeCount
+        return scenario.topology.requiredNodeCount
     }
 
     /// Performs step 2: returns this `--topology` with its file read in the `--topology-format`,
@@ -105,7 +105,7 @@ extension GivenSetting {
             // A lesson's settings may not read arbitrary files. `fileScope` is the restriction that
             // was in force when the format was parsed, and it must hold for this reading too.
             return try FileScope.$current.withValue(format.fileScope) {
-                GivenSetting(try Overlay.read(text, format: GraphFormat(text: format.text)))
+                GivenSetting(try ClusterTopology.read(text, format: GraphFormat(text: format.text)))
             }
         } catch let error as GraphFileError {
             throw ValidationError("\(error)")
@@ -118,8 +118,8 @@ extension Scenario {
     ///
     /// If the links' latencies came from a column of another file, such as `latency_ms`, they are
     /// reread from that column of this topology's file.
-    fileprivate mutating func useTopology(_ topology: Overlay) {
-        overlay = topology
+    fileprivate mutating func useTopology(_ topology: ClusterTopology) {
+        self.topology = topology
         nodeCount = topology.requiredNodeCount ?? nodeCount
 
         guard let oldLatencies = network.linkLatencies, let newFile = topology.givenGraph?.name,

@@ -18,6 +18,16 @@ extension Array where Element == UInt8 {
         return result
     }
 
+    /// The text without the Markdown fence in which it was copied: the lines of three backticks
+    /// above and below it. Lines keep their numbers, because the first line break stays.
+    var withoutCodeFence: [UInt8] {
+        guard starts(with: "```".utf8) else { return self }
+
+        var text = drop { $0 != .lineFeed }
+        while let last = text.last, last.isSpaceOrControl || last.ascii == "`" { text.removeLast() }
+        return Array(text)
+    }
+
     /// The text with the characters of word processors replaced: no-break spaces, typographic
     /// quotation marks and invisible characters.
     var withPlainTypography: [UInt8] {

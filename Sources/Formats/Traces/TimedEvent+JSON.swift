@@ -24,13 +24,7 @@ extension TimedEvent {
 
         line.bytes += "{\"at-us\":\(instant.microseconds)".utf8
         line.write("event", event.name)
-        if case .changed(let change) = event {
-            // `writeMembers` would convert the change to the public type `ScenarioChange`, which
-            // only approximates some changes.
-            line.write("settings", change)
-        } else {
-            event.writeMembers(to: &line)
-        }
+        event.writeMembers(to: &line)
 
         if let client { line.write("client", client) }
         if let body {
@@ -89,9 +83,7 @@ private struct MemberWriter: TraceEventWriter {
         addList(faults) { writer, fault in JSONValue.string("\(fault)").write(into: &writer.bytes) }
     }
 
-    mutating func write(_ key: String, _ change: ScenarioChange) { write(key, LiveChange(change)) }
-
-    mutating func write(_ key: String, _ change: LiveChange) {
+    mutating func write(_ key: String, _ change: ScenarioChange) {
         addKey(key)
         change.json.write(into: &bytes)
     }

@@ -48,7 +48,7 @@ package struct TraceReader {
 
     /// Returns nil for a line to skip, such as one with an unknown name. An unknown reason for a
     /// drop or a failure gets a default instead.
-    private mutating func event(named name: String, _ members: Members) throws -> RunEvent? {
+    private mutating func event(named name: String, _ members: Members) throws -> TraceEvent? {
         switch name {
         // Messages.
         case "sent": return .sent(try sentMessage(members))
@@ -93,7 +93,7 @@ package struct TraceReader {
 
     /// Reads `"node":"n0","claim":"dead","about":"n1"`: n0 now believes that n1 is dead.
     /// Returns nil for an unknown claim.
-    private func belief(_ members: Members) throws -> RunEvent? {
+    private func belief(_ members: Members) throws -> TraceEvent? {
         let claim = try members.text("claim")
         guard let status = MemberStatus.allCases.first(where: { "\($0)" == claim }) else {
             return nil
@@ -103,9 +103,9 @@ package struct TraceReader {
 
     /// Applies a change of settings to the scenario, and returns its event; nil if the change
     /// cannot be read.
-    private mutating func applyChange(_ members: Members) -> RunEvent? {
+    private mutating func applyChange(_ members: Members) -> TraceEvent? {
         guard case .object(let settings) = members.line.value(at: "settings"),
-            let change = LiveChange(settings, in: scenario)
+            let change = ScenarioChange(settings, in: scenario)
         else { return nil }
 
         change.apply(to: &scenario)

@@ -155,7 +155,7 @@ extension MemberlistProgram {
         "probe-interval": "1s", "probe-timeout": "500ms", "suspicion-mult": "4",
         "indirect-checks": "3", "tcp": "off",
         // These are options of the simulation; the library has no such settings.
-        "probes": "on", "lifeguard": "all", "legacy-memberlist": "off", "send-empty-batches": "off",
+        "probes": "on", "lifeguard": "all", "send-empty-batches": "off",
         "gossip-mode": "push-pull", "gossip-fanout": "1", "gossip-clock": "periodic",
         "gossip-relay": "on",
     ]

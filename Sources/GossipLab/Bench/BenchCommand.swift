@@ -67,9 +67,6 @@ struct BenchCommand: ParsableCommand {
         completion: .file())
     var protocolFile: String?
 
-    @Flag(help: ArgumentHelp("Run that file as version 0.8.0 did.", visibility: .hidden))
-    var legacyCopying = false
-
     func validate() throws {
         if protocolFile != nil && (large || nodeCount != nil || topology != nil) {
             throw ValidationError("--protocol has its own clusters: leave the other options out")
@@ -84,9 +81,7 @@ struct BenchCommand: ParsableCommand {
 
     func run() throws {
         if let protocolFile {
-            var file = try ProtocolFile.typed(protocolFile)
-            file.hasLegacyCopying = legacyCopying
-            let benchmark = try ProtocolBenchmark(file)
+            let benchmark = try ProtocolBenchmark(ProtocolFile.typed(protocolFile))
             try format.write(benchmark.text, benchmark.json)
             return
         }

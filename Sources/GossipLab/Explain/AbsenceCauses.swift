@@ -36,7 +36,7 @@ struct AbsenceCauses {
     private static func linkSources(in scenario: Scenario) -> [[NodeID]] {
         let nodeCount = scenario.nodeCount
         var sources: [[NodeID]] = Array(repeating: [], count: nodeCount)
-        for (index, neighbors) in scenario.overlay.neighbors(nodeCount: nodeCount).enumerated() {
+        for (index, neighbors) in scenario.topology.neighbors(nodeCount: nodeCount).enumerated() {
             for neighbor in neighbors where neighbor.index != index {
                 sources[neighbor.index].append(NodeID(index))
             }

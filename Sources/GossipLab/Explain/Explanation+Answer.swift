@@ -101,7 +101,7 @@ extension Explanation {
             let origin = journey.learnings.first?.node
         else { return causesInState(of: absences) }
 
-        var search = BreadthFirstSearch(scenario.overlay.neighbors(nodeCount: scenario.nodeCount))
+        var search = BreadthFirstSearch(scenario.topology.neighbors(nodeCount: scenario.nodeCount))
         search.run(from: origin)
         let reachable = absences.filter { search.hopCount(to: $0.node) != nil }
         let unreachableCount = absences.count - reachable.count

@@ -32,7 +32,7 @@ extension Explanation {
     func hopTableFacts(of hops: [Hop], sum: HopTimes) -> [Fact] {
         // If the topology names its nodes, `n1>n0` is printed as, say, `Paris>Rome`. The names are
         // put in after this layout, so measure the links as they will be printed.
-        let nodeNames = scenario.overlay.nodeNames
+        let nodeNames = scenario.topology.nodeNames
         let linkWidths = hops.map { nodeNames.naming($0.carrier.linkText).displayWidth }
         let table = HopTable(times: hops.map(\.times), sum: sum, nameWidths: linkWidths)
 

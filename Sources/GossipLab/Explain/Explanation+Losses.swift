@@ -167,7 +167,7 @@ extension Explanation {
     /// The nodes that need not have the value: those that are down at the end of a simulated run,
     /// if that run is judged only by its live nodes.
     var excusedNodes: NodeSet {
-        scenario.convergesOnLiveNodes && isSimulated ? journey.outages.downNodes : NodeSet()
+        scenario.endsAtConvergence && isSimulated ? journey.outages.downNodes : NodeSet()
     }
 
     /// The line that names the `excusedNodes`: `2 nodes do not count: n3 n7`.

@@ -157,7 +157,7 @@ extension Explanation {
             return ""
         }
 
-        var search = BreadthFirstSearch(scenario.overlay.neighbors(nodeCount: scenario.nodeCount))
+        var search = BreadthFirstSearch(scenario.topology.neighbors(nodeCount: scenario.nodeCount))
         search.run(from: origin)
         guard let distance = search.hopCount(to: last), distance < hops.count else { return "" }
         return ", \(hops.count - distance) more than the shortest path"

@@ -81,11 +81,10 @@ struct Explanation {
 
     /// The explanation, 80 columns wide.
     var text: String {
-        let names = realRun.map { NodeNames($0.nodeNames) } ?? scenario.overlay.nodeNames
+        let names = realRun.map { NodeNames($0.nodeNames) } ?? scenario.topology.nodeNames
         func wrap(_ facts: [Fact]) -> [String] { facts.flatMap { $0.withNodeNames(names).lines() } }
 
         var lines = wrap(headFacts)
-        if isSimulated { lines += LegacyNotice(on: [scenario]).lines() }
         lines += wrap(detailFacts)
         let tableOfRounds = journey.curve?.lines ?? []
         lines += tableOfRounds

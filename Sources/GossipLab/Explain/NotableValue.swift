@@ -26,15 +26,13 @@ enum NotableValue: String, EnumerableFlag {
         }
     }
 
-    /// Returns `notFoundFact` for a simulated run, with a notice if the run ended early, or if it
-    /// used the protocol model of an earlier release.
+    /// Returns `notFoundFact` for a simulated run, with a notice if the run ended early.
     func notFoundText(in report: RunReport) -> String {
         let scenario = report.scenario
         var lines = [notFoundFact.line]
         if report.endsEarly {
             lines += Fact("PARTIAL", scenario.earlyEndText(after: report.duration)).lines()
         }
-        lines += LegacyNotice(on: [scenario]).lines()
         return lines.joined(separator: "\n")
     }
 

@@ -61,7 +61,7 @@ struct TopologyCommand: ParsableCommand {
         idle.workload.rate = 0
         QuickBuild.relaunchOptimized(ifLarge: [idle])
         printWarnings(about: scenario)
-        let graph = scenario.overlay.graph(nodeCount: scenario.nodeCount)
+        let graph = scenario.topology.graph(nodeCount: scenario.nodeCount)
 
         // DOT is the only format that is not a report.
         guard let reportFormat = ReportFormat(rawValue: format.rawValue) else {
@@ -69,8 +69,8 @@ struct TopologyCommand: ParsableCommand {
             return
         }
 
-        var title = topology == "-" ? "standard input" : scenario.overlay.name
-        if scenario.overlay.isRandom { title += ", seed \(scenario.seed)" }
+        var title = topology == "-" ? "standard input" : scenario.topology.name
+        if scenario.topology.isRandom { title += ", seed \(scenario.seed)" }
         var report = TopologyReport(graph, title: title)
         report.scenario = scenario
         try reportFormat.write(report.text, report.json)
@@ -95,7 +95,7 @@ struct TopologyCommand: ParsableCommand {
     }
 
     private func printWarnings(about scenario: Scenario) {
-        var warnings = scenario.overlay.metadata.warnings
+        var warnings = scenario.topology.metadata.warnings
         if let editWarning = scenario.editWarning { warnings.append(editWarning) }
         if linkLatency != nil { warnings += scenario.latencyWarnings }
 

@@ -39,7 +39,7 @@ struct TopologyReport {
     }
 
     /// The format of the graph's file; nil if it has none.
-    private var fileFormat: String? { scenario.overlay.metadata.format }
+    private var fileFormat: String? { scenario.topology.metadata.format }
 
     private func name(of node: NodeID) -> String {
         graph.names.isEmpty ? node.description : graph.names[node.index]

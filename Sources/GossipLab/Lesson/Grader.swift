@@ -54,11 +54,6 @@ struct Grader {
         var row = GradeTable.Row(submission: submission, puzzleName: chapter.name)
         do {
             try row.grade(solution, in: chapter, beside: sample)
-
-            // The student may have used an earlier release, in which the puzzle had another rule.
-            if let (earlierChapter, change) = lesson.earlierRule(of: chapter) {
-                try row.remarkOnChangedRule(change, from: earlierChapter, for: solution)
-            }
         } catch {
             row.remark = "\(error)".onOneLine
         }
@@ -126,20 +121,5 @@ extension GradeTable.Row {
         let matchesSample = ranksSolutions && !sample.beats(grade, in: puzzle)
         guard matchesSample else { return "" }
         return isSampleCalledOptimal ? "optimal" : "best known"
-    }
-
-    /// Adds a remark if a `solution` that fails today solves the puzzle as `earlierChapter` has it.
-    /// `change` is a clause such as `the rule has changed from one seed in 0.7.0 to ten`.
-    fileprivate mutating func remarkOnChangedRule(
-        _ change: String, from earlierChapter: Chapter, for solution: Submission.Solution
-    ) throws {
-        guard verdict == .unsolved else { return }
-        var earlier = self
-        try earlier.grade(solution, in: earlierChapter, beside: nil)
-        let hasEarlierScore = earlier.scores?.own != nil  // The remark quotes this score.
-        guard earlier.verdict == .solved, hasEarlierScore else { return }
-
-        if !remark.isEmpty { remark += "; " }
-        remark += "\(change): this met the earlier rule, with \(earlier.scoreText)"
     }
 }

@@ -8,7 +8,7 @@ import Formats
 ///
 ///     'a.ndjson', line 7: it is cut off, without a line break at its end: make the run again.
 struct InvalidLine: Error, Equatable {
-    /// The reason why the line is invalid. An *engine* is a version of the simulator.
+    /// The reason why the line is invalid.
     enum Flaw: Error, Equatable {
         /// The line by itself cannot be read as a run.
         case unusable(RunLine.Failure)
@@ -17,13 +17,15 @@ struct InvalidLine: Error, Equatable {
         case otherSweep(option: String?)
         /// The same run has a different result elsewhere, such as in `line 7 of a.ndjson`.
         case conflictingResult(at: String)
-        /// The same run has a different result elsewhere because another engine made it.
-        case changedByEngine(at: String)
         /// The same run has a different result elsewhere, from another release of the program.
         /// `after` is the older release.
         case corrected(at: String, after: ReleaseNumber)
-        /// The run is from another engine, so a sweep that resumed the file would mix two engines.
-        case otherEngine(Provenance)
+        /// An earlier version made the run, and had other defaults. `option` is as for
+        /// `otherSweep`. `command` has the arguments that make the same runs today; nil if they are
+        /// not stored.
+        case otherDefaults(Provenance, option: String?, command: [String]?)
+        /// An earlier version made the run in a way that this version cannot continue.
+        case removedModel(Provenance)
         /// The file ends within the line.
         case cutOff
         /// The line begins with zero bytes.
@@ -37,7 +39,11 @@ struct InvalidLine: Error, Equatable {
     /// Returns the error about this line of the file at `path`. `option` is the text before the
     /// path on the command line, with its space: `"--output "`.
     func failure(in path: String, option: String = "") -> InputFailure {
-        InputFailure("'\(option)\(path)', line \(lineNumber): \(reason): \(advice(in: path)).")
+        let message = "'\(option)\(path)', line \(lineNumber): \(reason): \(advice(in: path))."
+        guard case .otherDefaults(_, _, let command?) = flaw else { return InputFailure(message) }
+
+        // The command has a line of its own, so that it can be copied.
+        return InputFailure("\(message)\n  \(Launcher.lab.command(command + ["--output", path]))")
     }
 
     private var reason: String {
@@ -46,14 +52,14 @@ struct InvalidLine: Error, Equatable {
         case .otherSweep(let option):
             "it is a run of another sweep" + (option.map { ", with \($0)" } ?? "")
         case .conflictingResult(let other): "it is the same run as \(other), with another result"
-        case .changedByEngine(let other):
-            "it is the same run as \(other), with the result of another engine"
         case .corrected(let other, let release):
             "it is the same run as \(other), with another result, because the simulation was "
                 + "corrected \(release.timeOfCorrection)"
-        case .otherEngine(let origin):
-            "it is from engine \(origin.engine.number), and engine \(EngineVersion.current.number) "
-                + "may give other results, which would be mixed with them"
+        case .otherDefaults(let origin, let option, _):
+            "it is a run of another sweep" + (option.map { ", with \($0)" } ?? "")
+                + ", which version \(origin.version) may have implied"
+        case .removedModel(let origin):
+            "version \(origin.version) made it with an earlier model, so today's runs cannot join it"
         case .cutOff: "it is cut off, without a line break at its end"
         case .zeroFilled: "it is filled with zeros, as after the crash of a machine"
         }
@@ -72,9 +78,12 @@ struct InvalidLine: Error, Equatable {
             "correct what writes the lines"
         case .conflictingResult(let other):
             "one of the two was edited: run it again, and delete line \(lineNumber) or \(other)"
-        case .changedByEngine:
-            "leave out the runs of one engine"
-        case .otherEngine(let origin):
+        case .otherDefaults(_, _, _?):
+            "name another file, or continue with the command below"
+        case .otherDefaults:
+            "name another file, or give the options of the stored runs; 'gossip-lab report "
+                + "\(path.asPathArgument.shellQuoted)' shows them"
+        case .removedModel(let origin):
             "name another file, or continue with version \(origin.version); 'gossip-lab report "
                 + "\(path.asPathArgument.shellQuoted)' shows the runs so far"
         case .otherSweep, .unusable(.invalidScenario):

@@ -51,6 +51,10 @@ struct RunLine {
     /// The program that made the run.
     let origin: Provenance
     let scenario: Scenario
+    /// The scenario as the line has it, before its `Migration`.
+    let storedScenario: JSONValue
+    /// True if the results come from a model that only an earlier version had.
+    let hasRemovedModel: Bool
     /// Nil unless the line has the member `commands`, as after `run --do 'kill n3@2 end@9'`.
     let session: Session?
     private(set) var outcome: RunOutcome
@@ -73,7 +77,8 @@ struct RunLine {
         parsing text: String, with scenarioReader: ScenarioReader = ScenarioReader()
     ) throws(Failure) {
         self.text = text
-        let json = try Self.reportOfSingleRun(in: text)
+        let stored = try Self.reportOfSingleRun(in: text)
+        let json = Migration.file(stored)
         origin = try Self.origin(in: json)
 
         // A *partial* run was stopped before its regular end. It is usable in two cases:
@@ -87,15 +92,17 @@ struct RunLine {
         if wasInterrupted { throw .partial }
 
         do {
-            session = isSession ? try Session(json) : nil
+            session = isSession ? try Session(stored) : nil
             scenario =
                 try session?.scenarioWithCommandsAsScript()
-                ?? Self.scenario(in: json, with: scenarioReader)
+                ?? scenarioReader.scenario(json.value(at: "scenario") ?? .null)
         } catch {
             throw .invalidScenario("\(error)")
         }
 
-        // Versions 0.9 and 0.10 gave a verdict even to a run that its script had ended early.
+        storedScenario = stored.value(at: "scenario") ?? .null
+        hasRemovedModel = Migration.hasRemovedModel(stored, in: scenario)
+
         let endsEarly = isPartial || ReportCorrection.hidesEarlyEnd(json, of: scenario)
         outcome = try Self.outcome(in: json, seed: scenario.seed, endsEarly: endsEarly)
         outcome.protocolMetrics = Self.metrics(of: scenario.broadcastProtocol.rule, in: json)
@@ -132,16 +139,6 @@ struct RunLine {
         guard let version = json.string(at: "version") else { throw .missingMember("version") }
         guard let engine = try? EngineVersion(of: json) else { throw .missingMember("engine") }
         return Provenance(version: version, engine: engine)
-    }
-
-    /// Reads `"scenario":{"node-count":25,…}`.
-    private static func scenario(in json: JSONValue, with scenarioReader: ScenarioReader) throws
-        -> Scenario
-    {
-        let stored = try scenarioReader.scenario(json.value(at: "scenario") ?? .null)
-        // An earlier release may have simulated the same settings differently. The line's version
-        // selects the models that reproduce that behaviour.
-        return try stored.adoptingModels(impliedBy: json)
     }
 
     /// Reads the digest, the verdict `"valid?":true` and the metrics.

@@ -93,7 +93,7 @@ struct RunTable {
     // MARK: Metrics among the options
 
     /// The place of the reach and the rounds among the later options: after `dead-gossip-time`.
-    private static var indexOfReachAndRounds: Int { 19 }
+    private static var indexOfReachAndRounds: Int { 18 }
 
     /// The place of the recorded metrics among the newest options: after those of version 0.9.0.
     /// The first option that 0.9.0 lacked is `batch-clock`.

@@ -32,7 +32,9 @@ struct StoredRun {
     /// once. Throws if its results differ.
     mutating func merge(_ other: StoredRun) throws(InvalidLine.Flaw) {
         // Engines may compute digests in different ways.
-        let areDigestsComparable = origin.engine.hasSameDigests(as: other.origin.engine)
+        let areDigestsComparable =
+            origin.engine == other.origin.engine
+            || (origin.engine.hasComparableDigests && other.origin.engine.hasComparableDigests)
         let isSame =
             areDigestsComparable
             ? outcome.isSame(as: other.outcome) : outcome.hasSameMetrics(as: other.outcome)
@@ -44,17 +46,10 @@ struct StoredRun {
         outcome.readings.merge(readings) { own, _ in own }
     }
 
-    /// Returns the likely reason why `other` has stored another result for this run:
-    ///
-    /// 1. Its engine simulates differently.
-    /// 2. The releases differ, so the later one has corrected the simulation.
-    /// 3. Otherwise, nothing in the program explains the conflict.
+    /// Returns the likely reason why `other` has stored another result for this run. If the
+    /// releases differ, the later one has corrected the simulation.
     private func conflict(with other: Provenance) -> InvalidLine.Flaw {
         let place = "line \(line)" + (path.map { " of \($0)" } ?? "")
-        guard origin.engine.hasSameEvents(as: other.engine) else {
-            return .changedByEngine(at: place)
-        }
-
         if origin.release != other.release {
             return .corrected(at: place, after: min(origin.release, other.release))
         }

@@ -53,9 +53,24 @@ struct SweepOutline: Hashable {
         return withoutSeeds.sorted { $0.option < $1.option }
     }
 
+    /// Returns false if the `arguments` cannot make the runs of `stored` today.
+    ///
+    /// Each seed chooses its own nodes for a command such as `kill 30%`. Up to version 0.11.0, the
+    /// first seed chose them for all runs, and the stored script names those nodes.
+    func canRepeat(_ stored: Scenario) -> Bool {
+        // The percentage in a setting, such as `loss 10%`, chooses no nodes.
+        let hasShare = argumentsOfDoOption.contains { $0.contains(/(kill|pause|cut) [^@]*\d%/) }
+        return !hasShare || stored.script?.text.contains("%") != false
+    }
+
     /// Returns the `id` of a sweep with these `combinations`, in any order and with any seeds.
     static func id(of combinations: [Scenario]) -> String {
-        let hashes = combinations.map { $0.seeded(0).json.description.shortHash }
+        id(ofScenarios: combinations.map(\.json))
+    }
+
+    /// Returns the `id` of a sweep whose lines have these `scenarios`, one for each combination.
+    static func id(ofScenarios scenarios: [JSONValue]) -> String {
+        let hashes = scenarios.map { $0.updated(with: ["seed": 0]).description.shortHash }
         return hashes.sorted().joined().shortHash
     }
 }

@@ -99,12 +99,10 @@ struct RaceCommand: ParsableCommand {
     private func printWarnings(about race: RacePlan, with scenarios: [Scenario]) {
         // Warn that a protocol ignores the topology only if the user has chosen a topology.
         let namesTopology = arguments.contains { argument in
-            argument.contains("--topology") || Overlay.named(argument) != nil
+            argument.contains("--topology") || ClusterTopology.named(argument) != nil
         }
         if namesTopology { Scenario.warnAboutUnusedTopology(in: scenarios) }
         Scenario.warnAboutSettingsAndCost(of: scenarios)
         Scenario.printWarnings(race.warnings)
-        // A text report has the notice among its own lines.
-        if format != .text { LegacyNotice(on: scenarios).printWarnings() }
     }
 }

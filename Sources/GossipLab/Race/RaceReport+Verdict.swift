@@ -110,7 +110,7 @@ extension RaceReport {
         if let goal = scenario.broadcastProtocol.traits.goal { return "not \(goal.condition)" }
 
         // A run until convergence does not wait for the nodes that faults have crashed.
-        let excusesCrashedNodes = scenario.convergesOnLiveNodes && scenario.hasFaults
+        let excusesCrashedNodes = scenario.endsAtConvergence && scenario.hasFaults
         let node = excusesCrashedNodes ? "live node" : "node"
         return "values are lost or missing at some \(node)"
     }

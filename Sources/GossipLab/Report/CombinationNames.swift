@@ -20,7 +20,8 @@ struct CombinationNames {
     /// that differ only as a side effect, as GossipSub's `d-low` follows its `d`, are left out.
     let variedOptions: [String]
     /// The options that name a combination: the `variedOptions`, but with a *shorthand*, `preset`
-    /// or `protocol`, in place of the options that it sets.
+    /// or `protocol`, in place of the options that it sets. `model` follows if only some of the
+    /// stored runs used a removed model.
     let shownOptions: [String]
     /// The numeric or duration option along which a chart draws lines; nil if there is none.
     let optionAlongChartLines: String?
@@ -43,7 +44,8 @@ struct CombinationNames {
 
         presets = Self.presets(in: report, variedCount: varied.count)
         let shown = Self.shownOptions(for: variedOptions, in: report, presets: presets)
-        shownOptions = shown
+        let hasBothModels = Set(report.combinations.map(\.hasRemovedModel)).count > 1
+        shownOptions = hasBothModels ? shown + ["model"] : shown
 
         let numeric = varied.filter { shown.contains($0.name) && $0.isNumeric }
         optionAlongChartLines = Self.optionAlongChartLines(among: numeric, on: report.chosenAxes)
@@ -83,7 +85,7 @@ struct CombinationNames {
 
     /// Returns the table cell of `option` for `combination`, `-` if the option is inactive there.
     func value(of option: String, in combination: SweepReport.Combination) -> String {
-        guard let value = shownValue(of: option, in: combination.scenario) else { return "-" }
+        guard let value = shownValue(of: option, in: combination) else { return "-" }
 
         let isNumber = value.numericValue != nil
         return isNumber ? value.text(of: option) : value.tableText.onOneLine
@@ -96,7 +98,7 @@ struct CombinationNames {
         let numberCount = options.count { scenario.reportedValue(of: $0)?.numericValue != nil }
 
         let phrases = options.compactMap { option -> String? in
-            guard let value = shownValue(of: option, in: scenario) else { return nil }
+            guard let value = shownValue(of: option, in: combination) else { return nil }
             return Self.phrase(for: value, of: option, isAmongNumbers: numberCount > 1)
         }
         return phrases.joined(separator: ", ")
@@ -126,8 +128,12 @@ struct CombinationNames {
         return "\(Setting.usualName(of: option)) \(text)"
     }
 
-    private func shownValue(of option: String, in scenario: Scenario) -> SettingValue? {
-        switch option {
+    private func shownValue(of option: String, in combination: SweepReport.Combination)
+        -> SettingValue?
+    {
+        let scenario = combination.scenario
+        return switch option {
+        case "model": .text(combination.hasRemovedModel ? "earlier" : "current")
         case "preset": presets[scenario.seeded(0)].map(SettingValue.text)
         case "protocol": .text(scenario.protocolName)
         default: scenario.reportedValue(of: option)

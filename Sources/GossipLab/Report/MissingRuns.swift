@@ -23,6 +23,7 @@ struct MissingRuns {
     private let files: [RunCollection.ScannedFile]
     private let paths: RunFilePaths
     private let combinations: [Scenario]
+    private let indicesWithRemovedModel: Set<Int>
     private let partialSweeps: [StoredSweep]
     /// The outlines of all sweeps, partial or not.
     private let outlines: [SweepOutline]
@@ -35,6 +36,7 @@ struct MissingRuns {
         files = collection.scannedFiles
         paths = RunFilePaths(files.map(\.path))
         combinations = collection.combinations
+        indicesWithRemovedModel = collection.indicesWithRemovedModel
         partialSweeps = sweeps.filter { $0.missingCount > 0 }
         outlines = sweeps.map(\.outline)
 
@@ -100,9 +102,10 @@ struct MissingRuns {
     /// applies:
     ///
     /// 1. The same command has also made another sweep: a caution, and no command.
-    /// 2. The sweep is alone in a single `.ndjson` file, and no shard is known to be incomplete:
+    /// 2. Today's runs cannot join the stored runs: make the whole sweep again.
+    /// 3. The sweep is alone in a single `.ndjson` file, and no shard is known to be incomplete:
     ///    resume that file.
-    /// 3. Otherwise, write the missing runs into a further file, and skip the stored runs.
+    /// 4. Otherwise, write the missing runs into a further file, and skip the stored runs.
     private func advice(for sweep: StoredSweep, columns: Int) -> [String] {
         let outline = sweep.outline
         let shards = sweep.incompleteShards
@@ -119,6 +122,13 @@ struct MissingRuns {
 
         let ownCombinations = sweep.combinationIndices.sorted().map { combinations[$0] }
         let sweepWords = outline.command(for: ownCombinations)
+        let hasRemovedModel = !sweep.combinationIndices.isDisjoint(with: indicesWithRemovedModel)
+        if hasRemovedModel || !ownCombinations.allSatisfy(outline.canRepeat) {
+            let text = "an earlier model made the stored runs, so today's runs cannot join them"
+            return Fact("caution", text).lines(columns: columns)
+                + [Fact("to run anew", Launcher.lab.command(sweepWords)).line]
+        }
+
         let isOneResumableFile = paths.all.count == 1 && paths.all[0].hasSuffix(".ndjson")
         if hasOneSweep, shards.isEmpty, isOneResumableFile {
             let resumeWords = sweepWords + ["--output", paths.all[0]]
@@ -132,7 +142,7 @@ struct MissingRuns {
 
         var lines: [String] = []
         if !shards.isEmpty {
-            lines += Fact("shards", text(ofIncomplete: shards, in: sweep)).lines(columns: columns)
+            lines += Fact("shards", text(ofIncomplete: shards)).lines(columns: columns)
         }
         lines.append(Fact("to finish", command).line)
         lines += Fact("", "\(pipeStep)then report on \(output) as well").lines(columns: columns)
@@ -160,27 +170,14 @@ struct MissingRuns {
 
     /// Returns a text such as `7-8,12 of 20 are incomplete: run them again, or use this command`.
     /// The numbers can be pasted into the option `--array` of the job scheduler Slurm.
-    private func text(ofIncomplete shards: [Shard], in sweep: StoredSweep) -> String {
+    private func text(ofIncomplete shards: [Shard]) -> String {
         let ranges = RangeList(shards.map { UInt64($0.number) })
         let numbers = "\(ranges)".replacing("..", with: "-")
         let totalCount = shards[0].count
 
         let verb = shards.count == 1 ? "is" : "are"
         let pronoun = shards.count == 1 ? "it" : "them"
-        let runAgain = canRepeatShards(of: sweep) ? "run \(pronoun) again, or " : ""
-        return "\(numbers) of \(totalCount) \(verb) incomplete: \(runAgain)use this command"
-    }
-
-    /// Returns false if running a shard again, without its stored runs, would begin another sweep.
-    ///
-    /// That happens if the script has a percentage of the nodes such as `kill 30%`, but the stored
-    /// scripts name fixed nodes. Up to version 0.11.0, the first seed chose these nodes for all
-    /// runs; today each seed chooses its own.
-    private func canRepeatShards(of sweep: StoredSweep) -> Bool {
-        let hasPercentage = sweep.outline.argumentsOfDoOption.contains { $0.contains("%") }
-        guard hasPercentage else { return true }
-
-        let storedScripts = sweep.combinationIndices.compactMap { combinations[$0].script }
-        return storedScripts.allSatisfy(\.dependsOnSeed)
+        return
+            "\(numbers) of \(totalCount) \(verb) incomplete: run \(pronoun) again, or use this command"
     }
 }

@@ -137,7 +137,10 @@ struct ReportCommand: ParsableCommand {
         // be.
         report.isPartial = missing.partialFact != nil
 
-        let notices = [missing.skippedLinesNotice, collection.mixedReleasesNotice]
+        let notices = [
+            missing.skippedLinesNotice,
+            collection.removedModelNotice ?? collection.mixedReleasesNotice,
+        ]
         Scenario.printWarnings(notices.compactMap(\.self))
         switch format {
         case .text where !svg.namesStandardOutput:
@@ -248,8 +251,6 @@ struct ReportCommand: ParsableCommand {
         } else if duplicateCount > 1 {
             notes.append("\(duplicateCount) lines repeat a run and are not counted")
         }
-
-        if let warning = collection.mixedEnginesWarning { notes.append(warning) }
         return notes
     }
 }

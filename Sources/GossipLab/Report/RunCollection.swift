@@ -1,6 +1,8 @@
 import Engine
 import Files
 import Formats
+import Maelstrom
+import Text
 
 /// The runs in any number of files, each counted once.
 ///
@@ -13,6 +15,13 @@ struct RunCollection {
         let seed: UInt64
     }
 
+    /// Results of a removed model are never averaged with today's results for the same scenario.
+    private struct CombinationKey: Hashable {
+        /// The scenario with seed 0.
+        let scenario: Scenario
+        var hasRemovedModel = false
+    }
+
     struct ScannedFile {
         let path: String
         var combinationIndices: Set<Int> = []
@@ -21,6 +30,10 @@ struct RunCollection {
 
     /// The scenarios of the runs, with seed 0.
     private(set) var combinations: [Scenario] = []
+    /// The same scenarios as their first lines have them, from which a sweep's `id` was computed.
+    private(set) var storedScenarios: [JSONValue] = []
+    /// The indices of the combinations whose results come from a model of an earlier version.
+    private(set) var indicesWithRemovedModel: Set<Int> = []
     /// The runs, in the order of their first lines.
     private(set) var runKeys: [RunKey] = []
     private(set) var scannedFiles: [ScannedFile] = []
@@ -29,9 +42,7 @@ struct RunCollection {
     private(set) var duplicateLineCount = 0
 
     private var results: [RunKey: StoredRun] = [:]
-    /// The index in `combinations` for each scenario with seed 0. Scenarios share an index if their
-    /// scripts say the same in other words.
-    private var combinationIndices: [Scenario: Int] = [:]
+    private var combinationIndices: [CombinationKey: Int] = [:]
     /// The index in `namedSweeps` for each `runSetKey`.
     private var sweepIndices: [String: Int] = [:]
     /// The names of presets, by the indices of their combinations.
@@ -80,7 +91,7 @@ struct RunCollection {
     private mutating func add(_ run: RunLine, as stored: StoredRun, fromFileAt fileIndex: Int)
         throws(InvalidLine.Flaw)
     {
-        let combinationIndex = register(combination: run.scenario.seeded(0))
+        let combinationIndex = register(combinationOf: run)
         let key = RunKey(combinationIndex: combinationIndex, seed: run.scenario.seed)
         if results.keys.contains(key) {
             try results[key]?.merge(stored)
@@ -100,23 +111,24 @@ struct RunCollection {
         namedSweeps[sweepIndex].add(job, for: key, from: fileIndex)
     }
 
-    /// Returns the index of `combination` in `combinations`, after adding it if it is new.
-    private mutating func register(combination: Scenario) -> Int {
-        if let index = combinationIndices[combination] { return index }
+    /// Returns the index of the run's combination in `combinations`, after adding it if it is new.
+    private mutating func register(combinationOf run: RunLine) -> Int {
+        let key = CombinationKey(
+            scenario: run.scenario.seeded(0), hasRemovedModel: run.hasRemovedModel)
+        if let index = combinationIndices[key] { return index }
 
-        // Earlier releases stored the same script in other words, such as a `restart` of each node
-        // for a plain `restart`. Both have the same comparable form.
-        let comparable = combination.withComparableScript
-        let index: Int
-        if let known = combinationIndices[comparable] {
-            index = known
-        } else {
-            index = combinations.count
-            combinations.append(combination)
+        // Scripts may say the same in other words.
+        let comparableKey = CombinationKey(
+            scenario: key.scenario.withComparableScript, hasRemovedModel: key.hasRemovedModel)
+        let index = combinationIndices[comparableKey] ?? combinations.count
+        if index == combinations.count {
+            combinations.append(key.scenario)
+            storedScenarios.append(run.storedScenario)
+            if key.hasRemovedModel { indicesWithRemovedModel.insert(index) }
         }
 
-        combinationIndices[combination] = index
-        combinationIndices[comparable] = index
+        combinationIndices[key] = index
+        combinationIndices[comparableKey] = index
         return index
     }
 
@@ -133,8 +145,10 @@ struct RunCollection {
 
     // MARK: Results
 
+    /// The stored run of `scenario` with today's models; nil if there is none.
     subscript(scenario: Scenario) -> StoredRun? {
-        guard let index = combinationIndices[scenario.seeded(0)] else { return nil }
+        let key = CombinationKey(scenario: scenario.seeded(0))
+        guard let index = combinationIndices[key] else { return nil }
         return results[RunKey(combinationIndex: index, seed: scenario.seed)]
     }
 
@@ -153,8 +167,10 @@ struct RunCollection {
             outcomesByCombination[key.combinationIndex].append(run.outcome)
         }
 
-        var report = SweepReport(
-            sorting: zip(combinations, outcomesByCombination).map(SweepReport.Combination.init))
+        var groups = zip(combinations, outcomesByCombination).map(SweepReport.Combination.init)
+        for index in indicesWithRemovedModel { groups[index].hasRemovedModel = true }
+
+        var report = SweepReport(sorting: groups)
         for (index, preset) in presets { report.chosenPresets[combinations[index]] = preset }
         for (index, challenge) in challenges {
             report.chosenChallenges[combinations[index]] = challenge
@@ -162,14 +178,13 @@ struct RunCollection {
         return report
     }
 
-    /// A warning if the runs come from engines that produce different events; otherwise nil.
-    var mixedEnginesWarning: String? {
-        let engines = Set(origins.map(\.engine))
-        guard let first = engines.first else { return nil }
-        if engines.allSatisfy(first.hasSameEvents) { return nil }
-
-        let numbers = engines.map(\.number).sorted().map(String.init).joined(separator: " and ")
-        return "caution: the runs are from engines \(numbers), which may differ in details"
+    /// The notice on results that today's simulation would not give; nil if there are none.
+    var removedModelNotice: String? {
+        let count = runKeys.count { indicesWithRemovedModel.contains($0.combinationIndex) }
+        guard count > 0 else { return nil }
+        return "\(count.grouped) of \(runKeys.count.groupedWithNoun("run")) used an earlier model, "
+            + "and the simulation was corrected since, so details may differ: "
+            + "for today's figures, make the runs again"
     }
 
     var mixedReleasesNotice: String? { origins.mixedReleasesNotice }

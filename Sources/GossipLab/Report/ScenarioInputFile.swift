@@ -29,11 +29,11 @@ extension Scenario {
                     option: "protocol", name: protocolFile.path, contents: protocolFile.hash,
                     hash: { protocolFile.hash }))
         }
-        if let given = overlay.givenGraph {
+        if let given = topology.givenGraph {
             files.append(
                 ScenarioInputFile(
                     option: "topology", name: given.name, contents: given.graph,
-                    hash: { overlay.base.text.shortHash }))
+                    hash: { topology.base.text.shortHash }))
         }
         if let map = network.latencyMap {
             files.append(
@@ -43,7 +43,7 @@ extension Scenario {
         }
         if let latencies = network.linkLatencies {
             // These latencies are a column of the graph's file, with a name like `ms in links.csv`.
-            let name = "\(text(of: "link-latency")) in \(overlay.name)"
+            let name = "\(text(of: "link-latency")) in \(topology.name)"
             files.append(
                 ScenarioInputFile(
                     option: "link-latency", name: name, contents: latencies,

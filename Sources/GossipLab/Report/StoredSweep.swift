@@ -102,7 +102,11 @@ struct StoredSweep {
 
     private func matchesID(_ indices: Set<Int>, in collection: RunCollection) -> Bool {
         guard indices.count == outline.combinationCount else { return false }
-        return SweepOutline.id(of: indices.map { collection.combinations[$0] }) == outline.id
+
+        // Another version may write the same scenario in other words, which gives another `id`.
+        let todaysID = SweepOutline.id(of: indices.map { collection.combinations[$0] })
+        let storedID = SweepOutline.id(ofScenarios: indices.map { collection.storedScenarios[$0] })
+        return [todaysID, storedID].contains(outline.id)
     }
 
     /// Adds the combinations of each sweep that shares a file with this sweep, and has the same

@@ -41,7 +41,7 @@ struct RunCommand: ParsableCommand {
     @Option(help: ReportFormat.help)
     var format = ReportFormat.text
 
-    /// The number of runs, from `--runs` or its other name `--seeds`; nil for a single run.
+    /// The number of runs, from `--runs`; nil for a single run.
     @Option(runs: "The number of runs, with seeds from --seed on. Their means are reported.")
     var seeds: Int?
 
@@ -105,8 +105,6 @@ struct RunCommand: ParsableCommand {
 
         QuickBuild.relaunchOptimized(ifLarge: [request.scenario], seedCount: seeds ?? 1)
         request.printWarnings()
-        // A text report has the notice among its own lines.
-        if format != .text { LegacyNotice(on: [request.scenario]).printWarnings() }
 
         if let runCount = seeds {
             try runSeries(of: runCount)

@@ -38,7 +38,7 @@ extension RunReport {
     /// for each number that the protocol has measured.
     private var protocolFacts: [Fact] {
         if !protocolReport.lines.isEmpty {
-            let names = scenario.overlay.nodeNames
+            let names = scenario.topology.nodeNames
             return protocolReport.lines.map { Fact($0.name, $0.text(names: names)) }
         }
         return protocolMetrics.entries.map {
@@ -179,7 +179,7 @@ extension RunReport {
     /// The verdict on the only value of a run until convergence, such as `the value is missing at 3
     /// of the 20 live nodes`; nil if no live node lacks it, and for any other run.
     var missingValueVerdict: String? {
-        guard scenario.convergesOnLiveNodes, hasIncompleteValues else { return nil }
+        guard scenario.endsAtConvergence, hasIncompleteValues else { return nil }
         return unreachedText.map { "the value is missing at \($0)" }
     }
 

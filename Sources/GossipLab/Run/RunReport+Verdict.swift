@@ -26,7 +26,7 @@ extension RunReport {
 
     /// The word for a node that must have all values: `node`, or `live node` if those that are down
     /// do not count.
-    var nounForJudgedNodes: String { scenario.convergesOnLiveNodes ? nodeNoun : "node" }
+    var nounForJudgedNodes: String { scenario.endsAtConvergence ? nodeNoun : "node" }
 
     private var partialText: String {
         let ending =

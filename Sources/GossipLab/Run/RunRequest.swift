@@ -118,27 +118,6 @@ struct RunRequest {
         return request
     }
 
-    /// The line of the report that tells which defaults `--do` has changed; nil if there are none.
-    ///
-    ///     defaults     --do begins with those of the dashboard, --rate 2 and
-    ///                  --gossip-mode push; for those of 'run', add the name maelstrom-grid
-    var defaultsFact: Fact? {
-        guard let sessionOptions, sessionOptions.hasCommands else { return nil }
-        guard let withoutCommands = try? options.scenario() else { return nil }
-
-        let changedNames = ["rate", "gossip-mode"].filter { name in
-            withoutCommands.text(of: name) != scenario.text(of: name)
-        }
-        guard !changedNames.isEmpty else { return nil }
-
-        let changedOptions = changedNames.map { "--\($0) \(scenario.text(of: $0))".nonBreaking }
-        let list = changedOptions.joined(separator: " and ")
-        return Fact(
-            "defaults",
-            "--do begins with those of the dashboard, \(list); for "
-                + "those of 'run', add the name maelstrom-grid")
-    }
-
     // MARK: Commands
 
     var repeatCommand: String {

@@ -79,7 +79,7 @@ struct RunResults {
         var lines =
             answer?.openingLines(with: [report.verdictFact], for: request)
             ?? ([report.verdictFact] + report.challengeFacts(request.challenge)).wrappedLines
-        lines += cautionLines(for: request)
+        lines += cautionLines
         lines += (report.missingFacts + report.adviceFacts).wrappedLines
         lines += Fact(forcedHealingIn: report)?.lines() ?? []
 
@@ -99,12 +99,12 @@ struct RunResults {
         return lines.joined(separator: "\n")
     }
 
-    /// Returns the warnings that the results may mislead. They are made for series of runs, so this
+    /// The warnings that the results may mislead. They are made for series of runs, so this
     /// is a series of one.
-    private func cautionLines(for request: RunRequest) -> [String] {
+    private var cautionLines: [String] {
         let outcomes = report.isInterrupted ? [] : [RunOutcome(report)]
         let series: RunSeries = (scenario: report.scenario, outcomes: outcomes)
-        return Fact.cautionLines(on: [series]) { request.command(for: $0) }
+        return Fact.cautionLines(on: [series])
     }
 
     private var detectionFacts: [Fact] {
@@ -115,14 +115,13 @@ struct RunResults {
             facts.append(Fact("", "failure detection was followed only until the early end"))
         }
         facts.append(Experiment(report.scenario).probeTraffic.fact)
-        return facts.map { $0.withNodeNames(report.scenario.overlay.nodeNames) }
+        return facts.map { $0.withNodeNames(report.scenario.topology.nodeNames) }
     }
 
     private func scenarioFacts(for request: RunRequest) -> [Fact] {
         let facts: [Fact?] = [
             Fact("scenario", report.scenario.summary.brokenAtCommas),
             report.scenario.commandsFact,
-            request.defaultsFact,
             Fact("digest", report.digest.digestText),
         ]
         return facts.compactMap(\.self)

@@ -24,7 +24,7 @@ extension SeriesReport {
         var lines =
             answer?.openingLines(with: verdictFacts, for: request)
             ?? (verdictFacts + challengeFacts(request.challenge)).wrappedLines
-        lines += Fact.cautionLines(on: [(scenario, outcomes)]) { seriesCommand(for: $0) }
+        lines += Fact.cautionLines(on: [(scenario, outcomes)])
         if let caution = Fact(forcedHealingIn: outcomes) { lines += caution.lines() }
 
         // The commands to try next. Each stays in one line, so that it can be copied.
@@ -170,7 +170,6 @@ extension SeriesReport {
             groupCount > 1 ? Fact("groups", "a run without --runs has statistics per group") : nil,
             Fact("scenario", scenario.summaryWithoutSeed),
             scenario.commandsFact,
-            request.defaultsFact,
             Fact("seeds", seedsText),
         ]
         return facts.compactMap(\.self)

@@ -48,10 +48,10 @@ struct ParameterSpace {
     /// Throws in these cases:
     ///
     /// 1. A combination has no scenario, even if it is reduced.
-    /// 2. Two combinations give the same scenario, unless `mayRepeat` or one of them is reduced.
+    /// 2. Two combinations give the same scenario, unless one of them is reduced.
     /// 3. All combinations are reduced, so that none can use all of the options. The error is the
     ///    first `refusal`.
-    func combinations(mayRepeat: Bool, makeScenario: ScenarioFactory) throws -> [Combination] {
+    func combinations(makeScenario: ScenarioFactory) throws -> [Combination] {
         var combinations: [Combination] = []
         var indexByScenario: [Scenario: Int] = [:]
         var firstRefusal: (any Error)?
@@ -64,8 +64,7 @@ struct ParameterSpace {
             if let index = indexByScenario[new.scenario] {
                 let earlier = combinations[index]
                 // Combinations that differ only in an option that is left out are the same.
-                let isRepeatAllowed = mayRepeat || new.isReduced || earlier.isReduced
-                if isRepeatAllowed { continue }
+                if new.isReduced || earlier.isReduced { continue }
                 throw ValidationError(
                     "'\(arguments(at: earlier.valueIndices))' and '\(arguments(at: valueIndices))' "
                         + "are the same scenario: leave one out.")

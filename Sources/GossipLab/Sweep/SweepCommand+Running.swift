@@ -28,7 +28,10 @@ extension SweepCommand {
             QuickBuild.relaunchOptimized(
                 ifLarge: work.sweep.missingRunIndices.lazy.map { runs[$0] })
         }
-        printWarnings(about: work, typedPlan: plan)
+        work.printWarnings()
+        if plan.givenSettings.contains("topology") {
+            Scenario.warnAboutUnusedTopology(in: plan.combinations)
+        }
 
         if listJobs {
             try work.listJobs()
@@ -89,26 +92,6 @@ extension SweepCommand {
             }
         }
         return nil
-    }
-
-    /// Prints the warnings that precede the runs.
-    ///
-    /// `typedPlan` is the plan of the command line. `work.plan` differs from it if the stored runs
-    /// bring legacy models.
-    private func printWarnings(about work: SweepWork, typedPlan: SweepPlan) {
-        work.printWarnings()
-
-        // Warn of a legacy model that the user has selected, as with `--legacy-memberlist`, unless
-        // another warning about legacy models is printed:
-        // - The summary has its own warning.
-        // - If stored runs brought legacy models, `work.printWarnings()` has just named them.
-        let hasModelsFromStoredRuns = !work.plan.legacyModels.isEmpty
-        let warnsOfModelsElsewhere = printsSummary || hasModelsFromStoredRuns
-        if !warnsOfModelsElsewhere { LegacyNotice(on: typedPlan.combinations).printWarnings() }
-
-        if typedPlan.givenSettings.contains("topology") {
-            Scenario.warnAboutUnusedTopology(in: typedPlan.combinations)
-        }
     }
 
     /// Executes the missing runs. Stops early after Ctrl-C, or if another program changes the file.

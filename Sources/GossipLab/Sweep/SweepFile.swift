@@ -37,9 +37,6 @@ final class SweepFile: Sendable {
     }
 
     let format: Format
-    /// The sweep that the file belongs to. If an earlier release began the file, this plan
-    /// simulates as that release did, so that the new runs behave like the stored runs.
-    let plan: SweepPlan
     /// The runs that were in the file when it was opened, by their indices in the plan.
     let storedRuns: [Int: StoredRun]
     /// The warning about lines that were skipped because they are not runs; nil if there are none.
@@ -61,7 +58,6 @@ final class SweepFile: Sendable {
             case .ndjson:
                 var matcher = StoredRunMatcher(plan)
                 let skipped = try Self.readRuns(in: &lines, into: &matcher)
-                self.plan = matcher.plan
                 storedRuns = matcher.runs
                 notice = skipped.firstInvalidLine.map {
                     SkippedLines.notice(count: skipped.count, first: $0, in: path)
@@ -81,7 +77,6 @@ final class SweepFile: Sendable {
                         "'--output \(path)' exists, and a sweep only continues .ndjson files: "
                             + "delete it, or name another file.")
                 }
-                self.plan = plan
                 storedRuns = [:]
                 notice = nil
             }
@@ -105,11 +100,6 @@ final class SweepFile: Sendable {
 
         // Other text is tolerated only in a file that also has runs.
         if matcher.runs.isEmpty, let invalidLine = skipped.firstInvalidLine { throw invalidLine }
-
-        // New runs must not join runs from an engine with other events. If no run is missing,
-        // nothing is added, so such a file is accepted.
-        let hasMissingRuns = matcher.runs.count < matcher.plan.runCount
-        if hasMissingRuns, let invalidLine = matcher.firstLineOfOtherEngine { throw invalidLine }
         return skipped
     }
 

@@ -6,10 +6,6 @@ import Search
 /// The runs of a sweep: `--topology grid,heap --batch-interval 0ms,100ms --runs 3` has 4
 /// combinations and 12 runs. Any option of a scenario can be varied: its values go through the same
 /// parser as those of `gossip-lab run`.
-///
-/// A sweep that an earlier release has begun continues with that release's `LegacyModel`s, most of
-/// which have a *legacy flag*, such as `--legacy-memberlist`. The plan therefore keeps its
-/// arguments, so that it can be created again with the models.
 struct SweepPlan {
     private static let defaultSeedCount = 10
 
@@ -21,16 +17,8 @@ struct SweepPlan {
 
     /// One scenario per combination, with the first seed. The values of the last option change
     /// fastest.
-    private(set) var combinations: [Scenario]
+    let combinations: [Scenario]
     let seeds: [UInt64]
-    /// The legacy models with which the sweep's file was begun; empty for a new sweep.
-    let legacyModels: [LegacyModel]
-    /// The version that has added runs to the file without one of the `legacyModels`, so that the
-    /// file mixes two models; nil if none has. A warning names this version.
-    private(set) var versionWithoutLegacyModels: String?
-    /// True if some runs in the file have other legacy flags than their `combinations`. For
-    /// example, a release stored `--legacy-memberlist` for a run on which the flag has no effect.
-    private(set) var hasRunsInLegacyForm = false
     /// The settings of all axes together, which tell whether the user gave an option at all.
     let givenSettings: GivenSettings
     /// The warnings about options without an effect in any combination, and about ambiguous values.
@@ -53,14 +41,10 @@ struct SweepPlan {
     /// `seedCount` is the number of consecutive seeds, starting with the scenario's own; nil means
     /// `defaultSeedCount` or `fewSeedCount`. It must be nil if `--seed` is a list. Throws a
     /// `ValidationError` about the first mistake.
-    init(
-        arguments: [String], seedCount: Int?, commands: String? = nil,
-        legacyModels models: [LegacyModel] = []
-    ) throws {
+    init(arguments: [String], seedCount: Int?, commands: String? = nil) throws {
         self.arguments = arguments
         self.seedCount = seedCount
         self.commands = commands
-        legacyModels = models
 
         // 1. The seeds. `--seed` is no axis, because the seed is no part of a combination.
         var axes = try SweepAxis.axes(of: arguments)
@@ -70,13 +54,12 @@ struct SweepPlan {
         try Self.checkRunCount(of: axes, seedCount: allSeeds.count)
 
         // 2. The combinations, each as its run with the first seed. Two combinations with the same
-        // scenario are an error, unless their difference may be lost to a legacy model or to an
-        // option without effect. The second combination is then left out.
+        // scenario are an error, unless they differ in an option without effect. The second
+        // combination is then left out.
         let space = try ParameterSpace(axes)
-        let found = try space.combinations(mayRepeat: !models.isEmpty) { settings, skipsInactive in
-            try settings.firstRun(
-                seed: allSeeds[0], commandText: commands, models: models,
-                skipsInactive: skipsInactive)
+        let found = try space.combinations { settings, skipsInactive in
+            try settings.scenario(
+                seed: allSeeds[0], commandText: commands, skipsInactive: skipsInactive)
         }
         let scenarios = found.map(\.scenario)
         combinations = scenarios
@@ -171,76 +154,13 @@ struct SweepPlan {
         }
     }
 
-    private func outline(comparing criteria: SweepCriteriaText) -> SweepOutline {
+    func outline(comparing criteria: SweepCriteriaText) -> SweepOutline {
         var allArguments = arguments.withInlineInputs(of: combinations)
         if let seedCount { allArguments += ["--runs", String(seedCount)] }
         if let commands { allArguments += ["--do", commands] }
 
-        // A report uses the number of combinations to find missing runs. It cannot do that if the
-        // stored runs have other legacy flags than the combinations.
-        let unknownCount = 0
-        let combinationCount = hasRunsInLegacyForm ? unknownCount : combinations.count
         return SweepOutline(
-            id: SweepOutline.id(of: combinations), combinationCount: combinationCount,
+            id: SweepOutline.id(of: combinations), combinationCount: combinations.count,
             seeds: RangeList(seeds), arguments: allArguments, criteria: criteria)
-    }
-
-    // MARK: Continuing the sweep of an earlier release
-
-    /// Records that `version` has stored a run with other legacy flags than its combination.
-    /// `behavesDifferently` is true if the run also lacks the behaviour of a legacy model.
-    mutating func recordRunInLegacyForm(by version: String, behavesDifferently: Bool) {
-        hasRunsInLegacyForm = true
-        if behavesDifferently { versionWithoutLegacyModels = version }
-    }
-
-    /// Returns the plan with the legacy models of `stored`, a run that `release` has written.
-    /// Returns nil if no model is added, because each is ruled out by the arguments or changes no
-    /// run.
-    func withLegacyModelsOfRun(_ stored: Scenario, writtenBy release: ReleaseNumber) -> SweepPlan? {
-        var plan = self
-        for model in LegacyModel.candidates(for: stored, of: release, among: combinations) {
-            plan = plan.adding(model) ?? plan
-        }
-        return plan.legacyModels == legacyModels ? nil : plan
-    }
-
-    /// Returns this plan with the legacy models that make it one of the sweeps in `collection`, the
-    /// files of `--skip`. These may be shards that an earlier release has run. Returns the plan
-    /// unchanged if it is one of those sweeps already, or if no such models are found.
-    ///
-    /// Sweeps are compared by their IDs. An ID is a hash of the sweep's combinations, and so
-    /// depends on its legacy models.
-    func withLegacyModels(ofSweepIn collection: RunCollection) -> SweepPlan {
-        let storedIDs = collection.namedSweeps.map(\.outline.id)
-        if storedIDs.isEmpty || storedIDs.contains(SweepOutline.id(of: combinations)) {
-            return self
-        }
-
-        for sweep in collection.namedSweeps {
-            guard let firstIndex = sweep.combinationIndices.min() else { continue }
-            let stored = collection.combinations[firstIndex]
-
-            // The release that ran a combination is unknown. With `.current`, the models that
-            // require a run of an old release are not tried.
-            guard let older = withLegacyModelsOfRun(stored, writtenBy: .current) else { continue }
-            if SweepOutline.id(of: older.combinations) == sweep.outline.id { return older }
-        }
-        return self
-    }
-
-    /// Returns the plan with one more model; nil if the arguments rule that out, or if it makes no
-    /// difference.
-    private func adding(_ model: LegacyModel) -> SweepPlan? {
-        if legacyModels.contains(model) || model.isOverruled(by: givenSettings) { return nil }
-
-        let planWithModel = try? SweepPlan(
-            arguments: arguments, seedCount: seedCount, commands: commands,
-            legacyModels: legacyModels + [model])
-        guard var older = planWithModel, older.combinations != combinations else { return nil }
-
-        older.versionWithoutLegacyModels = versionWithoutLegacyModels
-        older.hasRunsInLegacyForm = hasRunsInLegacyForm
-        return older
     }
 }

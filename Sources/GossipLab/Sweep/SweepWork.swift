@@ -7,9 +7,6 @@ import Formats
 /// This type joins the `plan` with the runs that are already stored, in `--output` or in the files
 /// of `--skip`. With `--shard 3/20`, `sweep` has only that part of the plan's runs. So a run has
 /// two indices: its *plan index* in `plan`, and its *sweep index* in `sweep`.
-///
-/// Stored runs may come from an earlier release. The plan then adopts its legacy models, so that
-/// old and new runs are comparable.
 struct SweepWork {
     let plan: SweepPlan
     /// The file of `--output`; nil if there is none, or if it is a stream.
@@ -22,37 +19,26 @@ struct SweepWork {
     /// True if this command is a shard or lists jobs, and some stored run has other criteria. The
     /// user is then warned, because `gossip-lab report` will take them from the stored runs.
     private let hasOtherCriteria: Bool
-    /// The file that the warning on legacy models names: that of `--output`. Nil if the plan has no
-    /// legacy models, or if the warning names the files of `--skip` instead.
-    private let outputPathWithModels: String?
 
-    /// Opens the files that `command` names, and finds their runs of `typedPlan`, the plan of the
-    /// command line. The runs in the files of `--skip` count as made, and those files never change.
-    init(_ command: SweepCommand, plan typedPlan: SweepPlan) throws {
+    /// Opens the files that `command` names, and finds their runs of `plan`. The runs in the
+    /// files of `--skip` count as made, and those files never change.
+    init(_ command: SweepCommand, plan: SweepPlan) throws {
         let outputPath = Self.outputPath(of: command)
         let skipped = try Self.readSkipFiles(of: command, except: outputPath)
 
-        // 1. Settle the plan. It adopts the legacy models of the files of `--skip`, and then those
-        // of the output file, which returns the final plan as `file.plan`.
-        let planAfterSkip = typedPlan.withLegacyModels(ofSweepIn: skipped)
         let use: LineFile.Use = command.listJobs ? .reading : .appending
-        let file = try outputPath.map { try SweepFile(path: $0, plan: planAfterSkip, for: use) }
-        let plan = file?.plan ?? planAfterSkip
+        let file = try outputPath.map { try SweepFile(path: $0, plan: plan, for: use) }
         self.file = file
         self.plan = plan
 
-        let areModelsFromSkip = !planAfterSkip.legacyModels.isEmpty
-        let areModelsFromOutput = !plan.legacyModels.isEmpty && !areModelsFromSkip
-        outputPathWithModels = areModelsFromOutput ? outputPath : nil
-
-        // 2. Pick this command's runs from the plan.
+        // 1. Pick this command's runs from the plan.
         let criteria = command.axes.criteriaText
         let planIndices = plan.indices(in: command.shard)
         let jobForPlanIndex = plan.jobFactory(comparing: criteria, in: command.shard)
         jobForRun = { sweepIndex in jobForPlanIndex(planIndices[sweepIndex]) }
         let runs = planIndices.map { plan[$0] }
 
-        // 3. Find the stored results, in the output file or else in the files of `--skip`.
+        // 2. Find the stored results, in the output file or else in the files of `--skip`.
         // Every job has the same outline, so any job can supply it.
         let skippedRuns = SkippedRuns(skipped, outline: jobForPlanIndex(0).outline)
         let storedRuns = zip(planIndices, runs).map { planIndex, run -> StoredRun? in
@@ -66,7 +52,7 @@ struct SweepWork {
         sweep = Sweep(runs: runs) { sweepIndex in storedRuns[sweepIndex]?.outcome }
         origins = storedRuns.map { $0?.origin ?? .current }
 
-        // 4. A shard or a list of jobs gives no answer itself: 'gossip-lab report' does so later.
+        // 3. A shard or a list of jobs gives no answer itself: 'gossip-lab report' does so later.
         let leavesAnswerToReport = command.shard != nil || command.listJobs
         hasOtherCriteria =
             leavesAnswerToReport && Self.hasCriteria(otherThan: criteria, in: storedRuns)
@@ -103,8 +89,7 @@ struct SweepWork {
     func printWarnings() {
         let missingIndices = sweep.missingRunIndices
 
-        var warnings = [file?.notice, remarkOnModels, origins.mixedReleasesNotice].compactMap(
-            \.self)
+        var warnings = [file?.notice, origins.mixedReleasesNotice].compactMap(\.self)
         if hasOtherCriteria {
             warnings.append(
                 "the stored runs keep their own goals and axes: give yours to 'gossip-lab report'")
@@ -112,23 +97,6 @@ struct SweepWork {
         Scenario.printWarnings(warnings)
 
         Scenario.warnAboutSettingsAndCost(of: missingIndices.lazy.map { sweep.runs[$0] })
-    }
-
-    /// A warning if a file makes the sweep continue with earlier models: `'runs.ndjson' was begun
-    /// with an earlier model, so the sweep continues with …; for today's, name another file`.
-    private var remarkOnModels: String? {
-        guard !plan.legacyModels.isEmpty else { return nil }
-
-        let subject = outputPathWithModels.map { "'\($0)' was" } ?? "the files of '--skip' were"
-        let models = plan.legacyModels.map(\.optionOrSubject).joined(separator: " and ")
-        var remark = "\(subject) begun with an earlier model, so the sweep continues with \(models)"
-
-        if let version = plan.versionWithoutLegacyModels {
-            remark += "; its runs from \(version) lack that, and only 'report' keeps them apart"
-        }
-
-        let advice = outputPathWithModels == nil ? "leave them out" : "name another file"
-        return "\(remark); for today's, \(advice)"
     }
 
     // MARK: Output
@@ -179,9 +147,6 @@ private struct SkippedRuns {
         guard hasAnyRuns else { return nil }
 
         guard let stored = collection[run.asStored] else { return nil }
-
-        // A run from an engine with other events is not comparable.
-        guard stored.origin.engine.hasSameEvents(as: .current) else { return nil }
 
         // A report needs one line of this sweep to know that a combination belongs to it. So if the
         // files have a combination only from another sweep, its first run is made again.

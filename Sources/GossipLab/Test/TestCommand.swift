@@ -79,10 +79,6 @@ struct TestCommand: ParsableCommand {
                 + "seeds first."))
     var watch = false
 
-    /// Accepted for compatibility, and ignored: idle time is skipped unless `--real-time` is given.
-    @Flag(inversion: .prefixedNo, help: .hidden)
-    var skipIdle: Bool?
-
     @Flag(help: "Use real time. By default, virtual time skips ahead while all nodes sleep.")
     var realTime = false
 

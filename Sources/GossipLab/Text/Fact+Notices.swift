@@ -11,23 +11,16 @@ typealias RunSeries = (scenario: Scenario, outcomes: [RunOutcome])
 extension Fact {
     /// Returns the lines that say why the results may mislead, for each of these that applies:
     ///
-    /// 1. A run simulates the flawed behaviour of an earlier release. The notice suggests the same
-    ///    scenario without the flaw, which `command` turns into a shell command.
-    /// 2. The metrics of a Python protocol were read after the time limit had ended the faults.
-    /// 3. The values are so large that the protocol's model is unreliable.
-    /// 4. Batches arrive just as the timers of their receivers tick.
-    static func cautionLines(
-        on series: [RunSeries], columns: Int = 80, command: (Scenario) -> String = \.command
-    ) -> [String] {
+    /// 1. The metrics of a Python protocol were read after the time limit had ended the faults.
+    /// 2. The values are so large that the protocol's model is unreliable.
+    /// 3. Batches arrive just as the timers of their receivers tick.
+    static func cautionLines(on series: [RunSeries], columns: Int = 80) -> [String] {
         let scenarios = series.map(\.scenario)
-        var lines = LegacyNotice(on: scenarios, command: command).lines(columns: columns)
-
         let cautions = [
             Fact(endOfFaultsIn: series), Fact(limitOfModelIn: scenarios),
             Fact(arrivalsAtTicksIn: scenarios),
         ]
-        for caution in cautions.compactMap(\.self) { lines += caution.lines(columns: columns) }
-        return lines
+        return cautions.compactMap(\.self).flatMap { $0.lines(columns: columns) }
     }
 
     /// Creates the verdict on the runs that their script has ended early; nil if there are none.

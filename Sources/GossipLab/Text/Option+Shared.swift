@@ -6,7 +6,7 @@ import Formats
 extension Option where Value == Int? {
     init(runs help: String, in range: ClosedRange<Int> = 1...100_000) {
         self.init(
-            name: [.customLong("runs"), .customLong("seeds")], parsing: .unconditional,
+            name: .customLong("runs"), parsing: .unconditional,
             help: ArgumentHelp(help, valueName: "n"),
             transform: { try OptionText.wholeNumber($0, in: range) })
     }

@@ -32,8 +32,7 @@ extension Scenario {
     /// Returns words such as `--preset blog-heap --node-count 9 --seed 7 --do 'kill n3@2'`; nil if
     /// the scenario has no short form.
     private func shortForm(preset: String?, challenge: BroadcastChallenge?) -> [String]? {
-        let run = PlannedRun(self)
-        let differences = run.scenarioWithoutScript.shortestArguments(
+        let differences = PlannedRun(self).scenarioWithoutScript.shortestArguments(
             preset: preset, challenge: challenge)
         guard let differences else { return nil }
 
@@ -41,7 +40,7 @@ extension Scenario {
         guard let script else { return words }
 
         // For an endless script, `shortestArguments` has chosen a start without a time limit.
-        return words + ["--do", run.doArgument(for: script, liftsTimeLimit: false)]
+        return words + ["--do", script.argument(liftsTimeLimit: isEndlessUntilConverged)]
     }
 
     /// Returns words such as `--node-count 9 --topology heap --seed 7`, and then any script:
@@ -50,14 +49,12 @@ extension Scenario {
         var words = spelledWithSeed(arguments(in: challenge))
         guard let script else { return words }
 
-        // The options above are relative to the defaults of `gossip-lab run`. But without a preset
-        // or a challenge, `--do` selects the defaults of the interactive dashboard. So name the
-        // preset that has the defaults of `run`.
+        // The options above are relative to the defaults of `gossip-lab run`. The preset spells
+        // those out, so the line also fits the dashboard, and an `end` keeps its time limit.
         if challenge == nil { words += ["--preset", NamedScenario.maelstromGrid.name] }
 
         // The defaults of `run` have a time limit, which an endless script must lift.
-        let doArgument = PlannedRun(self).doArgument(for: script, liftsTimeLimit: hasEndlessScript)
-        return words + ["--do", doArgument]
+        return words + ["--do", script.argument(liftsTimeLimit: hasEndlessScript)]
     }
 
     /// Returns `arguments` as users write them, such as `--protocol` for `--dissemination`, and
@@ -65,15 +62,6 @@ extension Scenario {
     private func spelledWithSeed(_ arguments: [String]) -> [String] {
         let words = usualSpelling(of: arguments)
         return words.contains("--seed") ? words : words + ["--seed", "\(seed)"]
-    }
-}
-
-extension PlannedRun {
-    /// Returns the value of `--do`: the commands of `script`, after any words that they need, such
-    /// as `version=0.14.0`, or `endless`, which lifts the time limit of a preset.
-    fileprivate func doArgument(for script: Script, liftsTimeLimit: Bool) -> String {
-        let prefix = linePrefixWords(hasEnd: script.end != nil, isEndless: liftsTimeLimit)
-        return (prefix + script.lines).joined(separator: " ")
     }
 }
 

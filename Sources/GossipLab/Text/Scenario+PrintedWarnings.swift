@@ -15,7 +15,7 @@ extension Scenario {
         var checkedTopologies: Set<String> = []
         var printedWarnings: Set<String> = []
         for run in runs {
-            let topology = "\(run.nodeCount) \(run.overlay.name)"
+            let topology = "\(run.nodeCount) \(run.topology.name)"
             let isNewTopology = checkedTopologies.insert(topology).inserted
             let warnings = isNewTopology ? run.warnings : run.settingWarnings
 

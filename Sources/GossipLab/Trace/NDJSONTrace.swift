@@ -42,7 +42,7 @@ struct NDJSONTrace: TraceEncoder {
         var head = JSONValue.report(by: versions, ["scenario": scenario.json])
             .appendingMember("python", python.map(JSONValue.string))
 
-        let nodeNames = scenario.overlay.nodeNames.list.map(JSONValue.string)
+        let nodeNames = scenario.topology.nodeNames.list.map(JSONValue.string)
         if !nodeNames.isEmpty { head = head.appendingMember("node-names", .array(nodeNames)) }
         return "\(head)\n"
     }

@@ -6,7 +6,7 @@ import Text
 
 /// A likely reason why a stored run differs from its replay, in the words of an error message.
 struct MismatchCause {
-    /// The reason, such as `it is from engine 5, and engine 4 gives another result`.
+    /// The reason, such as `the simulation was corrected after version 0.13.0`.
     let reason: String
     /// The way out, such as `version 0.14.0 repeats it exactly`.
     let advice: String
@@ -21,16 +21,10 @@ extension Provenance {
     /// Returns `new` reshaped to the members of `stored`, a JSON object of this origin. The result
     /// equals `stored` if the runs agree in everything that can be compared.
     func comparableJSON(from new: JSONValue, like stored: String) -> JSONValue {
-        // A report of this version needs no reshaping, provided that it has all `laterKeys`. They
-        // were added without a new version number, so a report from an early build lacks them.
-        let laterKeys = ["duplicates-per-node", "until-95-percent-of-nodes", "by-outcome"]
-        let hasCurrentShape =
-            self == .current && laterKeys.allSatisfy { stored.contains("\"\($0)\":") }
-        if hasCurrentShape { return new }
+        if self == .current { return new }
 
         guard let storedJSON = try? JSONValue(parsing: Array(stored.utf8)[...]) else { return new }
 
-        // Some figures have been corrected since the stored release, and so may differ.
         let correctedKeys = ReportCorrection.keys(in: storedJSON, differingFrom: new)
         return storedJSON.updated(with: new, except: ignoredKeys.union(correctedKeys))
     }
@@ -52,37 +46,24 @@ extension Provenance {
 
     /// The members that may differ although the run is the same.
     var ignoredKeys: Set<String> {
-        var keys: Set = ["version", "engine"]
-        // `do` has the timed commands as text, which another engine may spell more briefly.
-        if engine != .current { keys.insert("do") }
-        if !engine.hasSameDigests(as: .current) { keys.insert("digest") }
-        if !engine.hasSameEvents(as: .current) { keys.insert("events") }
+        // The `Migration` may have changed the words of the commands, and of a sweep's arguments.
+        var keys: Set = ["version", "engine", "do", "arguments"]
+        if !engine.hasComparableDigests { keys.insert("digest") }
         return keys
     }
 
     /// Returns the cause to report if the replay of `scenario` differs, by the first rule that
     /// applies; nil if none does.
     ///
-    /// 1. The file is from an engine that gives other events.
-    /// 2. The run uses a protocol file, whose results may depend on the version of Python and on
-    /// the math library.
-    /// 3. The file is from another release.
+    /// 1. The run uses a protocol file, whose results may depend on the version of Python and on
+    ///    the math library.
+    /// 2. The file is from another release.
     func mismatchCause(in scenario: Scenario) -> MismatchCause? {
-        if let engineMismatchCause { return engineMismatchCause }
         if scenario.protocolFile != nil { return protocolFileMismatchCause }
 
         guard release != .current else { return nil }
         return MismatchCause(
             reason: release.mismatchNotice, advice: "replay it with version \(version)")
-    }
-
-    /// The engine as the cause of a difference; nil if it gives the same events as today's.
-    private var engineMismatchCause: MismatchCause? {
-        guard !engine.hasSameEvents(as: .current) else { return nil }
-        return MismatchCause(
-            reason: "it is from engine \(engine.number), and engine "
-                + "\(EngineVersion.current.number) gives another result",
-            advice: originalVersionAdvice)
     }
 
     var originalVersionAdvice: String { "version \(version) repeats it exactly" }
@@ -119,7 +100,7 @@ extension EngineVersion {
     /// Returns the digest of a verified run from this engine, or the reason why digests could not
     /// be compared.
     func text(ofDigest digest: UInt64) -> String {
-        if hasSameDigests(as: .current) { return digest.digestText }
+        if hasComparableDigests { return digest.digestText }
         return "not compared: the file is from engine \(number), and this is engine "
             + "\(Self.current.number)"
     }

@@ -88,7 +88,7 @@ struct ReplayCommand: ParsableCommand {
                 Fact("scenario", file.scenario.summary),
                 Fact("events", "\(verified.eventCount), all as in the file"),
                 Fact("digest", file.origin.engine.text(ofDigest: verified.digest)),
-            ] + LegacyNotice(on: [file.scenario]).facts
+            ]
         } catch {
             // The same Ctrl-C may have ended the program that writes into the pipe.
             if ProgressLine.isInterrupted { throw ExitCode.interrupted }
@@ -122,20 +122,16 @@ struct ReplayCommand: ParsableCommand {
                 digest,
             ]
         }
-        return facts + LegacyNotice(on: file.scenariosWithOldModels).facts
+        return facts
     }
 
     private func facts(about session: Session) -> [Fact] {
         let commandCount = session.entries.count
         let digestText = session.digest.map { session.engine.text(ofDigest: $0) }
-        var facts = [
+        return [
             Fact("scenario", session.scenario.summary),
             Fact("session", "\(commandCount.withNoun("command")), as in the file"),
             Fact("digest", digestText ?? "not known"),
         ]
-        if let scenario = try? session.replayScenario() {
-            facts += LegacyNotice(on: [scenario]).facts
-        }
-        return facts
     }
 }

@@ -10,9 +10,6 @@ import Synchronization
 /// The file has one report per line, as from `gossip-lab run --format ndjson` or `sweep`, or a
 /// single indented report, as from `--format json`. The reports are read in batches, so the file
 /// may have any length. The scenarios of a batch run in parallel, and are then compared in order.
-///
-/// A report may be from an earlier release, and its scenario may select that release's legacy
-/// models.
 struct RunFile: ~Copyable {
     private struct Entry {
         let run: RunLine
@@ -41,8 +38,6 @@ struct RunFile: ~Copyable {
     /// The origin of the first run whose digest cannot be compared, because its engine computed
     /// digests differently; nil if there is none.
     private(set) var incomparableOrigin: Provenance?
-    /// The scenarios so far that use old models with known flaws, one for each set of models.
-    private(set) var scenariosWithOldModels: [Scenario] = []
 
     init(
         _ first: LineReader.Line, followedBy lines: consuming NumberedLines,
@@ -72,7 +67,10 @@ struct RunFile: ~Copyable {
 
             // A wrong report is named in preference to an unreadable line further down.
             for (entry, newReport) in zip(entries, newReports) {
-                noteLegacyFeatures(of: entry)
+                let origin = entry.run.origin
+                if incomparableOrigin == nil, !origin.engine.hasComparableDigests {
+                    incomparableOrigin = origin
+                }
                 try check(entry, is: newReport)
             }
             if let failure = batch.readFailure { throw failure }
@@ -95,19 +93,6 @@ struct RunFile: ~Copyable {
         try lines.check(
             entry.run.text, from: entry.lineNumber, is: newReport, cause: cause?.reason,
             advice: cause?.advice ?? "write the report again with '\(command)'")
-    }
-
-    private mutating func noteLegacyFeatures(of entry: Entry) {
-        let origin = entry.run.origin
-        if incomparableOrigin == nil, !origin.engine.hasSameDigests(as: .current) {
-            incomparableOrigin = origin
-        }
-
-        let models = PlannedRun(entry.scenario).flawedLegacyModels
-        let isKnown = scenariosWithOldModels.contains {
-            PlannedRun($0).flawedLegacyModels == models
-        }
-        if !models.isEmpty, !isKnown { scenariosWithOldModels.append(entry.scenario) }
     }
 
     // MARK: Reading

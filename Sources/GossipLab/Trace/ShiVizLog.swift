@@ -45,7 +45,7 @@ struct ShiVizLog: TraceEncoder {
     private let hosts: [String]
 
     init(_ scenario: Scenario) {
-        names = scenario.overlay.nodeNames
+        names = scenario.topology.nodeNames
         hosts = Self.hostNames(for: names, nodeCount: scenario.nodeCount)
         clocks = VectorClocks(nodeCount: scenario.nodeCount)
         heldValues = Array(repeating: ValueSet(), count: scenario.nodeCount)
@@ -83,7 +83,7 @@ struct ShiVizLog: TraceEncoder {
     func footer(of run: TracedRun) -> String { "" }
 
     /// Updates the clocks and the held values for `event`, and returns what the log shows of it.
-    private mutating func record(_ event: RunEvent) -> [NodeEvent] {
+    private mutating func record(_ event: TraceEvent) -> [NodeEvent] {
         switch event {
         case .sent(let message):
             clocks.send(message)

@@ -70,7 +70,6 @@ struct TraceCommand: ParsableCommand {
     func run() throws {
         QuickBuild.relaunchOptimized(ifLarge: [request.scenario])
         request.printWarnings()
-        LegacyNotice(on: [scenario]).printWarnings()
         switch format {
         case .ndjson: try writeTrace(as: NDJSONTrace(scenario))
         case .shiviz: try writeTrace(as: ShiVizLog(scenario))

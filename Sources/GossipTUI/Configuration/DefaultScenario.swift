@@ -33,7 +33,7 @@ extension DefaultScenario {
     init(line: String) throws {
         let options: ScenarioOptions
         do {
-            options = try ScenarioOptions.parse(line.shellWords())
+            options = try ScenarioOptions.parse(Migration.arguments(line.shellWords()))
         } catch {
             // The parser also throws for `--help`. Its message would then be the whole help page.
             let isHelpRequest = ScenarioOptions.exitCode(for: error).isSuccess

@@ -86,7 +86,7 @@ struct MetricsTable {
 
     private static func hasOnlyKnownColumns(_ text: String) -> Bool {
         let firstLine = String(text.unicodeScalars.prefix { $0 != "\n" })
-        let columns = Set(firstLine.split(separator: ",").map { String($0) })
+        let columns = Set(Migration.arguments(firstLine.split(separator: ",").map { String($0) }))
         return columns.isSubset(of: [contenderColumn] + header)
     }
 }

@@ -35,7 +35,7 @@ struct TopologyExport {
         }
 
         let nodeCount = snapshot.neighbors.count
-        var graph = snapshot.overlay.placedGraph(nodeCount: nodeCount)
+        var graph = snapshot.topology.placedGraph(nodeCount: nodeCount)
         // If the topology does not name its nodes, use the names in the run. Real nodes may run
         // under other names than n0, n1 and so on.
         if graph.names.isEmpty { graph.names = snapshot.names.list }

@@ -108,7 +108,26 @@ struct GossipTUI: ParsableCommand {
                 "'--intro' ends in the default cluster: leave it out to open another scenario.")
         }
 
-        session = try sessionOptions.session(with: options)
+        let defaults = Scenario.interactiveDefault
+        session = try sessionOptions.session(
+            with: options,
+            defaults: commandsDeferAntiEntropy ? defaults.withoutAntiEntropy : defaults)
+    }
+
+    /// True if the run of `--do` begins without anti-entropy, as it would without the commands.
+    /// Commands that lose messages need it from the start, as `--fault` does.
+    private var commandsDeferAntiEntropy: Bool {
+        guard sessionOptions.hasCommands else { return false }
+
+        // An option or a command that tunes anti-entropy is an error without it.
+        let defaults = Scenario.interactiveDefault.withoutAntiEntropy
+        guard
+            let session = try? sessionOptions.session(
+                with: options, defaults: defaults, checksMessages: false)
+        else { return false }
+
+        return !session.needsAntiEntropy && session.scenario.broadcastProtocol.antiEntropy == nil
+            && DefaultScenario.standard.defersAntiEntropy(in: session.scenario, with: options)
     }
 
     func run() throws {
@@ -293,6 +312,7 @@ struct GossipTUI: ParsableCommand {
         // spells out even the default pace.
         let hasValueInterval = session.scenario.workload.valueInterval != nil
         model.state.run.exploration.hasChosenPace = hasValueInterval
+        model.state.run.exploration.enablesAntiEntropyAtFault = commandsDeferAntiEntropy
 
         model.rememberSettingsForReset()
         model.announceWarnings(session.notes)

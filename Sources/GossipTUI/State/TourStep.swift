@@ -59,7 +59,7 @@ enum TourStep: CaseIterable, Hashable {
             // Without a cut there is nothing to heal.
             if step == .healing { return false }
             // The key switches to the next topology, which is the heap only after the grid.
-            if step == .heap, snapshot.overlay != .grid { return false }
+            if step == .heap, snapshot.topology != .grid { return false }
 
             return step.hasKey(in: preferences.keys)
         }
@@ -85,7 +85,7 @@ enum TourStep: CaseIterable, Hashable {
 
         return allCases.filter { step in
             switch step {
-            case .heap: run.cluster.snapshot.overlay == .heap
+            case .heap: run.cluster.snapshot.topology == .heap
             case .cut: comparesCut
             case .healing: comparesHealedCut
             case .batches: run.cluster.snapshot.sendsBatches

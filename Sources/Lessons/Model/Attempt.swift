@@ -20,11 +20,13 @@ package struct Attempt: Hashable, Sendable {
     /// The moves in one line, from which the attempt can be repeated.
     package var movesText: String { moves.joined(separator: ", ") }
 
-    var commands: [LiveCommand] { crashes.map(LiveCommand.kill) + drops.map(LiveCommand.message) }
+    var commands: [ClusterCommand] {
+        crashes.map(ClusterCommand.kill) + drops.map(ClusterCommand.message)
+    }
 }
 
-extension LiveCommand {
-    package static func kill(_ node: NodeID) -> LiveCommand {
+extension ClusterCommand {
+    package static func kill(_ node: NodeID) -> ClusterCommand {
         let group = NodeGroup.nodes(NodeSet([node]))
         return .strike(.kill(.nodes(group)))
     }

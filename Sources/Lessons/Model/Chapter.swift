@@ -10,9 +10,9 @@ package struct Chapter: Hashable, Sendable {
     package struct Cue: Hashable, Sendable {
         /// Time since the start of the run.
         package let time: TimeSpan
-        package let command: LiveCommand
+        package let command: ClusterCommand
 
-        package init(time: TimeSpan, command: LiveCommand) {
+        package init(time: TimeSpan, command: ClusterCommand) {
             self.time = time
             self.command = command
         }

@@ -28,7 +28,7 @@ extension Puzzle {
         let linkCommands = links.added.map { "link \($0)" } + links.removed.map { "unlink \($0)" }
         let linkMoves = linkCommands.map { Self.moveText(ofLinkCommand: $0, over: scenario) }
 
-        let faults = crashes.map(LiveCommand.kill) + drops.map(LiveCommand.message)
+        let faults = crashes.map(ClusterCommand.kill) + drops.map(ClusterCommand.message)
         let faultMoves = faults.map { Self.moveText(of: $0, over: scenario) }
 
         let counts = MoveCounts(
@@ -40,7 +40,7 @@ extension Puzzle {
     }
 
     /// Returns a command as a move: `kill n3`, `drop n1>n0`.
-    static func moveText(of command: LiveCommand, over scenario: Scenario) -> String {
+    static func moveText(of command: ClusterCommand, over scenario: Scenario) -> String {
         // As a command, a drop is written `drop next n1>n0`.
         let move = command.line(over: scenario).replacing("drop next ", with: "drop ")
         return usingNodeNames(move, in: scenario)
@@ -61,7 +61,7 @@ extension Puzzle {
     /// Returns `move` with the topology's names for its nodes: `unlink n0 n1` may become
     /// `unlink Zürich "Bad Ems"`. It is unchanged if that text would not read back the same.
     private static func usingNodeNames(_ move: String, in scenario: Scenario) -> String {
-        let names = scenario.overlay.nodeNames
+        let names = scenario.topology.nodeNames
         let hasNamedNodes = !names.list.isEmpty
         guard hasNamedNodes else { return move }
 
@@ -97,7 +97,7 @@ extension Puzzle {
     private func settingMoves(to scenario: Scenario) -> [String] {
         // Edited links are moves of their own, so they must not count as another topology.
         var target = scenario
-        target.overlay = overlayBeforeLinkMoves(in: scenario)
+        target.topology = topologyBeforeLinkMoves(in: scenario)
         var options = optionsLeading(to: target, startingWith: [])
 
         // The protocols `push`, `pull` and `push-pull` (textbook gossip) each stand for several
@@ -146,15 +146,15 @@ extension Puzzle {
 
     /// Returns the topology of `scenario` before the learner edited any link: the puzzle's own,
     /// with its author's edits, or the one that the learner has chosen instead.
-    private func overlayBeforeLinkMoves(in scenario: Scenario) -> Overlay {
-        let initial = initialScene.scenario.overlay
-        let chosen = scenario.overlay.base
+    private func topologyBeforeLinkMoves(in scenario: Scenario) -> ClusterTopology {
+        let initial = initialScene.scenario.topology
+        let chosen = scenario.topology.base
         return chosen == initial.base ? initial : chosen
     }
 
     private func linkChanges(to scenario: Scenario) -> LinkChanges {
-        let original = overlayBeforeLinkMoves(in: scenario)
-        let edited = scenario.overlay
+        let original = topologyBeforeLinkMoves(in: scenario)
+        let edited = scenario.topology
         guard edited != original else { return LinkChanges() }
 
         let before = original.neighbors(nodeCount: scenario.nodeCount)

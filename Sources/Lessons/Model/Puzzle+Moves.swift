@@ -61,7 +61,7 @@ extension Puzzle {
         // which links there are. Charge that work to the budget first.
         let linkBuildCount = otherMoves.count { !$0.isCrash }
         if linkBuildCount > 0 {
-            let linkWork = configured.overlay.work(nodeCount: configured.nodeCount)
+            let linkWork = configured.topology.work(nodeCount: configured.nodeCount)
             try budget.spend(linkBuildCount * linkWork)
         }
 
@@ -185,9 +185,9 @@ extension Puzzle {
         try checkAllows(arguments, in: scenario)
 
         // A new topology must be built in, and come without edits: `heap`, but not `heap+n0-n8`.
-        let overlay = scenario.overlay
-        let isPlainTopology = overlay.edits.isEmpty && overlay.givenGraph == nil
-        guard isPlainTopology || overlay == initialScene.scenario.overlay else {
+        let topology = scenario.topology
+        let isPlainTopology = topology.edits.isEmpty && topology.givenGraph == nil
+        guard isPlainTopology || topology == initialScene.scenario.topology else {
             throw ValidationError("a topology must be a plain name here, such as heap")
         }
         return scenario
@@ -212,7 +212,7 @@ extension Puzzle {
     ///
     /// Throws a `ValidationError` if the puzzle does not allow the change.
     package func attempt(_ current: Attempt, changedTo scenario: Scenario) throws -> Attempt {
-        let keepsTopology = scenario.overlay.base == current.scenario.overlay.base
+        let keepsTopology = scenario.topology.base == current.scenario.topology.base
         guard scenario.nodeCount == current.scenario.nodeCount,
             keepsTopology || allowedChanges.contains(.setting("topology"))
         else {
@@ -231,7 +231,7 @@ extension Puzzle {
     /// back, and cutting a link counts as the move `unlink`.
     ///
     /// Throws a `ValidationError` if the puzzle does not allow the command.
-    package func attempt(_ current: Attempt, applying command: LiveCommand) throws -> Attempt {
+    package func attempt(_ current: Attempt, applying command: ClusterCommand) throws -> Attempt {
         var scenario = current.scenario
         switch command {
         case .change(let change):
@@ -239,7 +239,7 @@ extension Puzzle {
             return try attempt(current, changedTo: scenario)
         case .strike(.cut(let link)) where allowedChanges.contains(.links):
             let line = scenario.disambiguatingNodeNames("unlink \(link)")
-            return try attempt(current, applying: LiveCommand(line: line, over: scenario))
+            return try attempt(current, applying: ClusterCommand(line: line, over: scenario))
         case .restart(let node):
             // Restarting a node takes its crash back, just as repeating the crash does.
             return try attempt(current, applying: .kill(node))
@@ -279,11 +279,11 @@ private struct DraftAttempt {
     var drops: [MessageCommand] = []
 
     mutating func apply(_ move: Move) throws {
-        if case .link(_, _, isOneWay: true) = move.command, scenario.overlay.isUndirected {
+        if case .link(_, _, isOneWay: true) = move.command, scenario.topology.isUndirected {
             throw ValidationError("links go both ways here: leave out the '>' in '\(move.text)'")
         }
 
-        for command in try LiveCommand.commands(in: move.text, over: scenario) {
+        for command in try ClusterCommand.commands(in: move.text, over: scenario) {
             switch command {
             case .change(let change):
                 change.apply(to: &scenario)
@@ -309,7 +309,7 @@ private struct DraftAttempt {
         let onlyFloods = spreading.rule.floods && !gossipsPeriodically
         guard onlyFloods, case .next(let source, let destination) = drop.target else { return }
 
-        let neighbors = scenario.overlay.neighbors(nodeCount: scenario.nodeCount)
+        let neighbors = scenario.topology.neighbors(nodeCount: scenario.nodeCount)
         guard neighbors[source.index].contains(destination) else {
             throw ValidationError(
                 scenario.substitutingNames(

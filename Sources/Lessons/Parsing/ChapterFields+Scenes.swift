@@ -83,7 +83,7 @@ extension ChapterFields {
         var given = GivenSettings()
         for (index, field) in fields.enumerated() {
             let settings = try field.parse { text in
-                let words = try text.shellWords()
+                let words = try Migration.arguments(text.shellWords())
                 try spendWork(ofOptions: words, afterFieldCount: index)
                 guard !words.contains("--do") else {
                     throw ValidationError("put the commands into a line of their own, 'do: …'")
@@ -109,7 +109,7 @@ extension ChapterFields {
     /// `do: broadcast n0@0.3 kill n3@1`.
     func cues(in field: Field, over scenario: Scenario) throws(LessonError) -> [Chapter.Cue] {
         try field.parse { text in
-            let words = Self.unquoted(text).split(separator: " ")
+            let words = Migration.commands(String(Self.unquoted(text))).split(separator: " ")
             guard !words.contains("crash") else {
                 throw ValidationError("the command for a crash is 'kill'")
             }
@@ -136,7 +136,7 @@ extension ChapterFields {
             return try script.entries.map { entry in
                 let instant = entry.moment.instant
                 try Self.checkIsWithinLimit(instant)
-                return Chapter.Cue(time: instant.sinceStart, command: entry.liveCommand)
+                return Chapter.Cue(time: instant.sinceStart, command: entry.command)
             }
         }
     }
@@ -178,7 +178,7 @@ extension ChapterFields {
         let words = commands.split { $0.isWhitespace || $0 == "@" || $0 == "," }.map(String.init)
         // The name of a topology, such as `heap`, is short for the setting `topology heap`.
         let settingWords = words.filter { word in
-            Overlay.isFilelessTopology(word) || Setting(word: word) != nil
+            ClusterTopology.isFilelessTopology(word) || Setting(word: word) != nil
         }
         let editCount = words.count(where: { Scenario.editVerbs.contains($0) })
 
@@ -208,13 +208,13 @@ extension ChapterFields {
     ) -> Int {
         let nodeCount = scenario.nodeCount
         let switchesTopology = settingWords.contains {
-            $0 == "topology" || Overlay.isFilelessTopology($0)
+            $0 == "topology" || ClusterTopology.isFilelessTopology($0)
         }
 
         // The links of another topology are not known here, so charge a tenth of a unit for each
         // ordered pair of nodes.
         if switchesTopology { return nodeCount * nodeCount / 10 }
-        return scenario.overlay.work(nodeCount: nodeCount)
+        return scenario.topology.work(nodeCount: nodeCount)
     }
 
     /// Returns the work of reading the files that `words` name in the lesson's folder.

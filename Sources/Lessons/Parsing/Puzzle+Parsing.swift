@@ -133,7 +133,7 @@ extension Puzzle {
             let changesLearnersSetting = change.settings.contains {
                 allowedChanges.contains(.setting($0.setting.name))
             }
-            let changesTopology = change.overlay != nil
+            let changesTopology = change.topology != nil
             if changesLearnersSetting || changesTopology {
                 throw field.error(
                     "a puzzle's commands cannot change the topology or the learner's settings: use "

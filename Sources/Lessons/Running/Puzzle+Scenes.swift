@@ -53,7 +53,7 @@ extension Puzzle {
 
         // Each run will build its links, so refuse now what many runs could not afford.
         if scenes.count > 1 {
-            let workForLinks = attempt.scenario.overlay.work(nodeCount: nodeCount)
+            let workForLinks = attempt.scenario.topology.work(nodeCount: nodeCount)
             try budget.checkCanAfford(scenes.count * workForLinks / budget.otherWorkFactor)
         }
         return scenes
@@ -163,7 +163,7 @@ extension Puzzle {
 
     /// Returns a case such as `the link from n0 to n1 fails` for each link.
     private static func linkFailures(in scenario: Scenario) throws -> [FaultCase] {
-        let neighbors = scenario.overlay.neighbors(nodeCount: scenario.nodeCount)
+        let neighbors = scenario.topology.neighbors(nodeCount: scenario.nodeCount)
         let directedLinkCount = neighbors.reduce(0) { $0 + $1.count }
         try check(runCount: directedLinkCount / 2)
 

@@ -298,7 +298,7 @@ extension BroadcastService {
             let identity = try admit(request, lineLength: lineLength)
             let neighbors = try identity.neighbors(in: lists)
             // A topology in the node's own settings overrides Maelstrom's suggestion.
-            let hasOwnTopology = settings.overlay != nil
+            let hasOwnTopology = settings.clusterTopology != nil
             if !hasOwnTopology { host.neighbors = neighbors[...] }
             // This request comes only at the start of a test, so there is no restart to announce.
             restartAnnouncementTime = nil

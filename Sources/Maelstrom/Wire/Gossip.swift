@@ -23,9 +23,9 @@ import Engine
 /// message adds the key `says`, and may add `about`, `numbers` and `data` (see `ControlMessage`):
 ///
 ///     {"type":"gossip","messages":[],"repair":true,"says":"graft","about":[7]}
-public struct Gossip: Hashable, Sendable {
+package struct Gossip: Hashable, Sendable {
     /// The purpose of a message: `dissemination` for new values, or one of the keys in the table.
-    public enum Purpose: Hashable, Sendable {
+    package enum Purpose: Hashable, Sendable {
         case dissemination
         case repair
         case pull
@@ -34,9 +34,9 @@ public struct Gossip: Hashable, Sendable {
     }
 
     /// The values in the order they are sent; empty if the purpose is a digest.
-    public var messages: [JSONValue]
+    package var messages: [JSONValue]
     /// The purpose of the message, and the reply it asks for.
-    public var purpose: Purpose
+    package var purpose: Purpose
 
     /// The protocol's control message; nil if there is none. Gossip that is read with the purpose
     /// `digest` or `wanted` has none.

@@ -1,4 +1,4 @@
-public import Engine
+package import Engine
 
 /// A two-way mapping between the JSON values that clients broadcast (Maelstrom calls them messages)
 /// and the consecutive numbers that the engine uses for them. Here, the "number" of a value is
@@ -10,7 +10,7 @@ public import Engine
 ///
 ///     texts    70,"a",[1],
 ///     bounds   0  3   7   11
-public struct MessageInterner: Sendable {
+package struct MessageInterner: Sendable {
     /// The JSON texts of all values in the order of their numbers, each followed by a comma. A list
     /// of values with consecutive numbers, such as the usual reply to a read, is thus one slice.
     private var texts: [UInt8] = []
@@ -35,13 +35,13 @@ public struct MessageInterner: Sendable {
     private var valueCount: Int { bounds.count - 1 }
 
     /// Creates an empty interner.
-    public init() {}
+    package init() {}
 
     // MARK: From values to numbers
 
     /// Returns the number of `message`, adding it if it is new. O(size of the message), plus
     /// sorting the members of objects.
-    public mutating func number(of message: JSONValue) -> ValueID {
+    package mutating func number(of message: JSONValue) -> ValueID {
         // As JSON values, -0 and 0 differ, but `integer` is 0 for both. So -0 is found by its hash.
         if let integer = message.integer, message != Self.negativeZero {
             return number(of: integer)
@@ -95,7 +95,7 @@ public struct MessageInterner: Sendable {
     // MARK: From numbers to values
 
     /// Returns the value with this number, which must come from this interner.
-    public func message(_ number: ValueID) -> JSONValue {
+    package func message(_ number: ValueID) -> JSONValue {
         do throws(JSONSyntaxError) {
             return try JSONValue(parsing: text(number))
         } catch {

@@ -1,10 +1,10 @@
-public import Engine
+package import Engine
 
 /// The names of a cluster's nodes, and the number that the engine uses for each.
 ///
 /// The names are the `node_ids` of Maelstrom's `init` request, and a node's number is its index in
 /// that list. In `["a","b","c"]`, the node `c` has the number 2.
-public struct NodeNames: Sendable {
+package struct NodeNames: Sendable {
     private let names: [String]
     /// The number of each name. The keys are JSON strings, which are equal only if their Unicode
     /// scalars are. `String` keys would merge two names that spell é differently, as one scalar and
@@ -12,7 +12,7 @@ public struct NodeNames: Sendable {
     private let numbers: [JSONValue: NodeID]
 
     /// Creates a numbering of `names` by their order; nil if a name occurs twice.
-    public init?(_ names: [String]) {
+    package init?(_ names: [String]) {
         self.names = names
         numbers = Dictionary(
             zip(names.map(JSONValue.string), names.indices.map(NodeID.init)),
@@ -22,7 +22,7 @@ public struct NodeNames: Sendable {
     }
 
     /// The number of nodes.
-    public var count: Int { names.count }
+    package var count: Int { names.count }
 
     /// The name with the longest JSON text; empty if there are no nodes.
     var longest: String {
@@ -31,8 +31,8 @@ public struct NodeNames: Sendable {
     }
 
     /// Returns the number of the node called `name`; nil if there is none.
-    public func number(of name: String) -> NodeID? { numbers[.string(name)] }
+    package func number(of name: String) -> NodeID? { numbers[.string(name)] }
 
     /// Returns the name of `node`, which must be in the cluster.
-    public func name(_ node: NodeID) -> String { names[node.index] }
+    package func name(_ node: NodeID) -> String { names[node.index] }
 }

@@ -9,22 +9,22 @@
 ///     {"src":"c1","dest":"n0","body":{"type":"broadcast","msg_id":1,"message":7}}
 ///
 /// A packet checks only what is needed to reply to it. `Request` reads the rest of the body.
-public struct Packet: Hashable, Sendable {
+package struct Packet: Hashable, Sendable {
     /// The maximum length, in bytes, of the lines that our nodes read, and send to each other.
-    public static let lineLimit = 64 << 20
+    package static let lineLimit = 64 << 20
 
     /// The name of the sender, a node or a client.
-    public let source: String
+    package let source: String
     /// The name of the receiver.
-    public let destination: String
+    package let destination: String
     /// The content of the message, which has a `type`.
-    public let body: JSONObject
+    package let body: JSONObject
     /// The `msg_id` that a reply must refer to, possibly 0; nil if the sender does not ask for a
     /// reply.
-    public let messageID: Int?
+    package let messageID: Int?
 
     /// Creates a packet from a line of JSON. Unknown keys and a null `msg_id` are ignored.
-    public init(parsing line: ArraySlice<UInt8>) throws(PacketError) {
+    package init(parsing line: ArraySlice<UInt8>) throws(PacketError) {
         let value: JSONValue
         do throws(JSONSyntaxError) {
             value = try JSONValue(parsing: line)
@@ -97,7 +97,7 @@ public struct Packet: Hashable, Sendable {
 }
 
 /// An error in a line that makes it unreadable as a packet, so that it has no sender to reply to.
-public enum PacketError: Error, Hashable, Sendable {
+package enum PacketError: Error, Hashable, Sendable {
     /// The line is not JSON.
     case notJSON(JSONSyntaxError)
     /// The line is JSON, but not an object.
@@ -110,7 +110,7 @@ public enum PacketError: Error, Hashable, Sendable {
 
 extension PacketError: CustomStringConvertible {
     /// A message that says what is wrong and what is expected.
-    public var description: String {
+    package var description: String {
         switch self {
         case .notJSON(let error):
             "not JSON: \(error)"

@@ -7,7 +7,7 @@
 ///     {"type":"gossip","messages":[7,8]}
 ///
 /// The first four are Maelstrom's. Nodes send the last to each other.
-public enum Request: Hashable, Sendable {
+package enum Request: Hashable, Sendable {
     /// Tells the node its name, and the names of all nodes including its own.
     case initialize(nodeName: String, nodeNames: [String])
     /// Suggests neighbours for each node.
@@ -36,11 +36,11 @@ public enum Request: Hashable, Sendable {
     }
 
     /// A node and the neighbours suggested for it.
-    public struct NeighborList: Hashable, Sendable {
+    package struct NeighborList: Hashable, Sendable {
         /// The node's name.
-        public let node: String
+        package let node: String
         /// The neighbours' names.
-        public let neighbors: [String]
+        package let neighbors: [String]
     }
 
     /// The maximum nesting depth of a broadcast value, which Maelstrom calls a message. Gossip puts
@@ -49,7 +49,7 @@ public enum Request: Hashable, Sendable {
     static let messageDepthLimit = JSONValue.depthLimit - 3
 
     /// Creates a request from the body of a packet.
-    public init(body: JSONObject) throws(RequestError) {
+    package init(body: JSONObject) throws(RequestError) {
         let fields = RequestFields(body: body)
         switch try fields.kind {
         case .initialize:
@@ -102,9 +102,9 @@ public enum Request: Hashable, Sendable {
 }
 
 /// An error that a node replies with, in Maelstrom's terms.
-public struct RequestError: Error, Hashable, Sendable {
+package struct RequestError: Error, Hashable, Sendable {
     /// Maelstrom's error codes.
-    public enum Code: Int, Hashable, Sendable {
+    package enum Code: Int, Hashable, Sendable {
         /// The node does not support requests of this type.
         case notSupported = 10
         /// The node cannot serve the request yet.
@@ -114,9 +114,9 @@ public struct RequestError: Error, Hashable, Sendable {
     }
 
     /// The kind of error.
-    public let code: Code
+    package let code: Code
     /// A message that says what is wrong and what is expected.
-    public let text: String
+    package let text: String
 
     static func malformed(_ text: String) -> RequestError {
         RequestError(code: .malformedRequest, text: text)
@@ -125,5 +125,5 @@ public struct RequestError: Error, Hashable, Sendable {
 
 extension RequestError: CustomStringConvertible {
     /// The message with the error code.
-    public var description: String { "\(text) (error \(code.rawValue))" }
+    package var description: String { "\(text) (error \(code.rawValue))" }
 }

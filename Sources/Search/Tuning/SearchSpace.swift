@@ -168,7 +168,9 @@ package struct SearchSpace: Hashable, Sendable {
         }
 
         if broadcastProtocol.routing == .scenarioTopology {
-            let topologies = Overlay.all.filter { $0.nodeCounts.contains(scenario.nodeCount) }
+            let topologies = ClusterTopology.all.filter {
+                $0.nodeCounts.contains(scenario.nodeCount)
+            }
             axes.append(Axis(name: "topology", values: topologies.map(\.name)))
         }
 

@@ -185,7 +185,7 @@ extension Scenario {
     /// Returns false if the topology or the scheduled faults need more than `count` nodes. A fault
     /// that names n4 needs five nodes, and a single node is allowed no scheduled fault at all.
     private func allowsNodeCount(_ count: Int) -> Bool {
-        let minCountForTopology = overlay.nodeCounts.lowerBound
+        let minCountForTopology = topology.nodeCounts.lowerBound
         guard count >= minCountForTopology else { return false }
         if count == 1 { return faults.isEmpty }
 

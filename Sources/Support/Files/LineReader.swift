@@ -37,7 +37,13 @@ package struct LineReader: ~Copyable, Sendable {
         func isUTF8(continuingLine: Bool) -> Bool {
             var whole = end == .lineBreak ? bytes[...] : bytes[...].throughLastASCIIByte
             if continuingLine { whole = whole.drop { !Unicode.ASCII.isASCII($0) } }
-            return String(validating: whole, as: UTF8.self) != nil
+            if String(validating: whole, as: UTF8.self) != nil { return true }
+
+            // `cat` appends the next JSON object directly to a line that was cut off.
+            let parts = whole.split(separator: UInt8(ascii: "{"))
+            guard whole.first == UInt8(ascii: "{"), let last = parts.last else { return false }
+            return (parts.dropLast().map(\.throughLastASCIIByte) + [last])
+                .allSatisfy { String(validating: $0, as: UTF8.self) != nil }
         }
 
         var isBlank: Bool {

@@ -197,7 +197,7 @@ struct WatchedTest: RealRun {
 
     // MARK: Controlling the nodes
 
-    func apply(_ command: LiveCommand) { live?.run.apply(command) }
+    func apply(_ command: ClusterCommand) { live?.run.apply(command) }
 
     func run(atThousandths speed: Int, stopAtMistake: Bool) {
         live?.run.setPausesAtMistake(stopAtMistake)
@@ -205,7 +205,7 @@ struct WatchedTest: RealRun {
     }
 
     mutating func beginStep(
-        until limit: Instant, rest: TimeSpan, isEnd: @escaping @Sendable (RunEvent) -> Bool
+        until limit: Instant, rest: TimeSpan, isEnd: @escaping @Sendable (TraceEvent) -> Bool
     ) {
         status.hasReachedStepEvent = nil
         live?.run.begin(BackgroundTest.Step(until: limit, rest: rest, isEnd: isEnd))

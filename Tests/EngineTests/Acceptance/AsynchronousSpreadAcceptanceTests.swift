@@ -45,8 +45,8 @@ struct AsynchronousSpreadAcceptanceTests {
     /// time until all hold it is a sum of independent exponential gaps, whose fourth cumulants are
     /// 6 times the fourth powers of their means.
     ///
-    /// Topology, batches, relaying and Maelstrom's network make no difference, because nothing is
-    /// disseminated and an exchange covers all values held.
+    /// ClusterTopology, batches, relaying and Maelstrom's network make no difference, because
+    /// nothing is disseminated and an exchange covers all values held.
     @Test(arguments: expectations)
     func withPoissonClocksAllAreInformedAfterTheSumOfExponentialGaps(
         mode: AntiEntropy.Mode, mean: Double, deviation: Double

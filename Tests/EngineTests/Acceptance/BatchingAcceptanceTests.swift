@@ -25,7 +25,7 @@ struct BatchingAcceptanceTests {
 
     @Test(arguments: [1, 2, 3] as [UInt64])
     func emptyBatchesCostAThousandMessagesASecondForAsLongAsTheNodesLive(seed: UInt64) {
-        var scenario = Preset.blogHeapBatched.scenario
+        var scenario = NamedScenario.blogHeapBatched.scenario
         scenario.seed = seed
         let counts = sentCounts(scenario)
         #expect(counts.dissemination == 30_000)
@@ -33,7 +33,7 @@ struct BatchingAcceptanceTests {
     }
 
     @Test func withoutEmptyBatchesTheHeapCostsLess() {
-        var scenario = Preset.blogHeapBatched.scenario
+        var scenario = NamedScenario.blogHeapBatched.scenario
         scenario.broadcastProtocol.batching = .every(.milliseconds(50), sendsEmpty: false)
         let counts = sentCounts(scenario)
         // A real Maelstrom run sent 18.8 messages per broadcast instead of 30.5.

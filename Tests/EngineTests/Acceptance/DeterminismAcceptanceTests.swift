@@ -11,7 +11,7 @@ struct DeterminismAcceptanceTests {
     private func eventful(
         seed: UInt64, _ delivery: NetworkModel.Delivery = .maelstrom
     ) -> Scenario {
-        var scenario = Preset.blogHeapBatched.scenario
+        var scenario = NamedScenario.blogHeapBatched.scenario
         scenario.network.delivery = delivery
         scenario.seed = seed
         scenario.network.latency.distribution = .exponential

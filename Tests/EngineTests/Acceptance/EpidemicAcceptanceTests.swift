@@ -35,7 +35,9 @@ struct EpidemicAcceptanceTests {
         scenario.nodeCount = nodeCount
         // Choosing among all nodes is the complete graph, without the cost of its links.
         scenario.broadcastProtocol.gossipsWithNeighbors = topology != "complete"
-        if topology != "complete" { scenario.overlay = try #require(Overlay.named(topology)) }
+        if topology != "complete" {
+            scenario.topology = try #require(ClusterTopology.named(topology))
+        }
         return scenario
     }
 

@@ -125,13 +125,14 @@ extension FirstDigest: TraceEventWriter {
 
     mutating func write(_ key: String, _ change: ScenarioChange) {
         switch change {
-        case .topology(let topology): fold(topology.rawValue)
+        case .topology(let topology): fold(topology.name)
         case .broadcastProtocol(let spreading): fold(spreading)
         case .network(let network):
             fold(network.latency.distribution.rawValue)
             fold(network.latency.meanMilliseconds)
             fold(network.loss.bitPattern)
         case .rate(let rate): fold(rate.bitPattern)
+        case .pace: preconditionFailure("the first digest has no paced clients")
         case .nemesis(let nemesis):
             for family in nemesis.families { fold(family.rawValue) }
             fold(Int(nemesis.interval.microseconds))
@@ -152,8 +153,8 @@ extension FirstDigest: TraceEventWriter {
     }
 
     private mutating func fold(_ spreading: BroadcastProtocol) {
-        fold(spreading.dissemination.name)
-        if let fanout = spreading.dissemination.fanout { fold(fanout) }
+        fold(spreading.rule.name)
+        if let fanout = spreading.rule.fanout { fold(fanout) }
         if case .every(let interval, let sendsEmpty) = spreading.batching {
             fold(Int(interval.microseconds))
             fold(sendsEmpty ? 1 : 0)

@@ -6,14 +6,14 @@ import Testing
 @Suite(.longTier)
 struct FloodAcceptanceTests {
     /// Messages per broadcast: 2E - (n - 1) for n nodes and E links.
-    static let costs: [(Topology, Int)] = [
+    static let costs: [(ClusterTopology, Int)] = [
         (.grid, 56), (.ring, 26), (.line, 24), (.tree2, 24), (.tree3, 24), (.tree4, 24),
         (.star, 24), (.total, 576),
     ]
 
     @Test(arguments: costs, LatencyModel.Distribution.allCases)
     func aFloodSendsTwiceTheLinksLessTheNodesItReached(
-        cost: (topology: Topology, messages: Int), distribution: LatencyModel.Distribution
+        cost: (topology: ClusterTopology, messages: Int), distribution: LatencyModel.Distribution
     ) {
         for origin in [0, 7, 12, 24] {
             let run = FloodRun(
@@ -27,14 +27,14 @@ struct FloodAcceptanceTests {
 
     /// The smallest and the largest eccentricity: the number of hops from a node to the farthest
     /// other one.
-    static let eccentricities: [(Topology, ClosedRange<Int>)] = [
+    static let eccentricities: [(ClusterTopology, ClosedRange<Int>)] = [
         (.line, 12...24), (.ring, 12...12), (.grid, 4...8), (.tree4, 3...5), (.tree2, 4...8),
         (.tree3, 3...6), (.heap, 4...5), (.star, 1...2), (.total, 1...1),
     ]
 
     @Test(arguments: eccentricities)
     func withConstantLatencyANodeLearnsAtItsHopDistance(
-        topology: Topology, lastHops: ClosedRange<Int>
+        topology: ClusterTopology, lastHops: ClosedRange<Int>
     ) {
         let neighbors = topology.neighbors(nodeCount: 25).map { $0.map(\.index) }
         var seen: [Int] = []

@@ -78,7 +78,7 @@ struct GossipSubAcceptanceTests {
         rule[GossipSubKeys.validation] = .milliseconds(12)
         var scenario = NamedScenario.ethereum.scenario.seeded(seed)
         scenario.broadcastProtocol.rule = rule
-        scenario.overlay = GraphGenerator.randomRegular.overlay([100])
+        scenario.topology = GraphGenerator.randomRegular.topology([100])
         scenario.network.latency.meanMilliseconds = 100
         (scenario.network.nodeBandwidth, scenario.workload.valueSize) = (38_000_000, run.size)
         let report = Experiment(scenario).run()

@@ -28,7 +28,8 @@ struct MaelstromAcceptanceTests {
     }
 
     private static func scenario(
-        _ topology: Topology, _ batching: Batching = .eager, _ antiEntropy: AntiEntropy? = nil
+        _ topology: ClusterTopology, _ batching: Batching = .eager,
+        _ antiEntropy: AntiEntropy? = nil
     ) -> Scenario {
         var scenario = Scenario()
         scenario.topology = topology

@@ -47,19 +47,19 @@ struct PinnedDigestTests {
             $0.network.latency.distribution = .exponential
         },
         Pinned("blog-fault-tolerant", 0xB692_BC7E_649B_556D, first: 0x4A0C_B85F_F739_B0AF) {
-            $0 = Preset.blogFaultTolerant.scenario
+            $0 = NamedScenario.blogFaultTolerant.scenario
         },
         Pinned("blog-heap-batched", 0x82B9_B3E1_7AD2_DE4E, first: 0x1623_5AA5_5429_6C7C) {
-            $0 = Preset.blogHeapBatched.scenario
+            $0 = NamedScenario.blogHeapBatched.scenario
         },
         Pinned("infect and die", 0xEC20_6076_D124_5792, first: 0x35BC_C3B2_9F8F_331F) {
-            $0.broadcastProtocol.dissemination = .infectAndDie(fanout: 3)
+            $0.broadcastProtocol.rule = .infectAndDie(fanout: 3)
             $0.topology = .total
         },
         Pinned("digests at Poisson clocks", 0x90DC_7947_7DA2_D3D1, first: 0x7ED2_CD6D_E7EC_BF57) {
             var exchange = AntiEntropy(.pushPullDigest, every: .milliseconds(200), fanout: 1)
             exchange.clock = .poisson
-            $0.broadcastProtocol = BroadcastProtocol(dissemination: .none, antiEntropy: exchange)
+            $0.broadcastProtocol = BroadcastProtocol(.antiEntropyOnly, antiEntropy: exchange)
         },
         Pinned("pull in rounds", 0x3A62_2C69_D9DA_C45C, first: 0x6455_C148_034F_E215) {
             var exchange = AntiEntropy(.pull, every: .milliseconds(500), fanout: 2)

@@ -75,7 +75,7 @@ struct RoundsAcceptanceTests {
         var scenario = Scenario.idle
         scenario.nodeCount = nodeCount
         scenario.network.delivery = .ideal
-        scenario.broadcastProtocol.dissemination = .infectAndDie(fanout: fanout)
+        scenario.broadcastProtocol.rule = .infectAndDie(fanout: fanout)
         var counts: [Double] = []
         var seedsWithOtherCosts: [UInt64] = []
         for seed in 1...UInt64(LongTests.areWanted ? 4_000 : 100) {

@@ -38,7 +38,7 @@ struct SpreadRun {
         // Links do not matter without dissemination, and a line has the fewest.
         scenario.topology = .line
         scenario.broadcastProtocol = BroadcastProtocol(
-            dissemination: .none, antiEntropy: antiEntropy)
+            .antiEntropyOnly, antiEntropy: antiEntropy)
         scenario.network.delivery = .ideal
         scenario.network.latency = LatencyModel(meanMilliseconds: latency)
         scenario.seed = seed

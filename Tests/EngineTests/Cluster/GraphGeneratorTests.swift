@@ -5,7 +5,7 @@ import Testing
 
 struct GraphGeneratorTests {
     private func lists(_ name: String, _ nodeCount: Int, seed: UInt64 = 1) throws -> [[Int]] {
-        try Overlay.generated(name).seeded(seed).neighbors(nodeCount: nodeCount)
+        try ClusterTopology.generated(name).seeded(seed).neighbors(nodeCount: nodeCount)
             .map { $0.map(\.index) }
     }
 
@@ -16,7 +16,7 @@ struct GraphGeneratorTests {
         name: String, nodes: Int, links: Int, diameter: Int
     ) throws {
         #expect(try lists(name, nodes).joined().count == 2 * links)
-        #expect(try Overlay.generated(name).diameter(nodeCount: nodes) == diameter)
+        #expect(try ClusterTopology.generated(name).diameter(nodeCount: nodes) == diameter)
     }
 
     static let names = (GraphGenerator.all + GraphGenerator.variants).map(\.name)
@@ -37,7 +37,7 @@ struct GraphGeneratorTests {
     func latticesHaveTheirTextbookSizes(name: String, nodes: Int, links: Int, diameter: Int) throws
     {
         #expect(try lists(name, nodes).joined().count == 2 * links)
-        #expect(try Overlay.generated(name).diameter(nodeCount: nodes) == diameter)
+        #expect(try ClusterTopology.generated(name).diameter(nodeCount: nodes) == diameter)
     }
 
     @Test(arguments: [2, 3, 4, 7])
@@ -53,7 +53,7 @@ struct GraphGeneratorTests {
     }
 
     @Test func anImperfectGridAddsOneNeighborToTheGrid() throws {
-        let grid = Overlay.grid.neighbors(nodeCount: 100).map { Set($0.map(\.index)) }
+        let grid = ClusterTopology.grid.neighbors(nodeCount: 100).map { Set($0.map(\.index)) }
         let added = zip(try lists("imperfect-grid", 100), grid).map { $1.symmetricDifference($0) }
         #expect(added.allSatisfy { $0.count <= 1 } && added.count(where: \.isEmpty) <= 2)
     }
@@ -76,7 +76,7 @@ struct GraphGeneratorTests {
 
     @Test(arguments: [0.07, 0.25, 0.6])
     func aGeometricGraphLinksExactlyTheNearPoints(radius: Double) throws {
-        let graph = try Overlay.generated("geometric:\(radius)").graph(nodeCount: 80)
+        let graph = try ClusterTopology.generated("geometric:\(radius)").graph(nodeCount: 80)
         let points = graph.positions.compactMap(\.self)
         for (node, point) in points.enumerated() {
             let near = points.indices.filter { other in
@@ -91,24 +91,25 @@ struct GraphGeneratorTests {
 
     @Test func theGraphFollowsTheSeedOfTheScenario() throws {
         var (one, other) = (Scenario(), Scenario().seeded(7))
-        one.overlay = try Overlay.generated("regular")
-        other.overlay = try Overlay.generated("random-regular:4")
+        one.topology = try ClusterTopology.generated("regular")
+        other.topology = try ClusterTopology.generated("random-regular:4")
         #expect(one.seeded(7) == other)
-        #expect(one.overlay.neighbors(nodeCount: 25) != other.overlay.neighbors(nodeCount: 25))
+        #expect(one.topology.neighbors(nodeCount: 25) != other.topology.neighbors(nodeCount: 25))
         #expect(
             WatchedRun(other).snapshot(newest: 0).neighbors
-                == other.overlay.neighbors(nodeCount: 25))
+                == other.topology.neighbors(nodeCount: 25))
     }
 
     @Test func aFloodOverAnyGraphTakesTheFastPath() throws {
         var scenario = Scenario.idle
         scenario.network.delivery = .ideal
-        scenario.overlay = try Overlay.generated("scale-free").editing(.link(23, 24), nodeCount: 25)
+        scenario.topology = try ClusterTopology.generated("scale-free").editing(
+            .link(23, 24), nodeCount: 25)
         var cluster = SimulatedCluster(scenario, isTraceMeasured: true)
         cluster.apply(.broadcast(at: NodeID(3)))
         #expect(cluster.simulation.canDeliverBatchInBulk)
         cluster.run(until: .distantFuture)
-        let arcCount = scenario.overlay.neighbors(nodeCount: 25).joined().count
+        let arcCount = scenario.topology.neighbors(nodeCount: 25).joined().count
         #expect(cluster.simulation.trace.measurements.traffic.serverReceiveCount == arcCount - 24)
     }
 }

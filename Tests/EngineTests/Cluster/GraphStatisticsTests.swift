@@ -77,14 +77,14 @@ import Testing
     }
 
     @Test func theGridHasItsKnownNumbers() {
-        let graph = Overlay.grid.graph(nodeCount: 25)
+        let graph = ClusterTopology.grid.graph(nodeCount: 25)
         #expect(graph.statistics.linkCount == 40 && graph.statistics.floodMessageCount == 56)
         let hops = graph.hopStatistics()
         #expect(hops?.diameter == 8 && hops?.radius == 4 && hops?.center == NodeID(12))
     }
 
     @Test func aLongLineNeedsNoDeepStackAndIsSampled() throws {
-        let graph = Overlay.line.graph(nodeCount: 30_000)
+        let graph = ClusterTopology.line.graph(nodeCount: 30_000)
         #expect(graph.statistics.bridges.count == 29_999)
         let hops = try #require(graph.hopStatistics(stepLimit: 1_000))
         #expect(!hops.isExact && hops.searches.count == 8 && hops.diameter == 29_999)

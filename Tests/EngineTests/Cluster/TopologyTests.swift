@@ -4,7 +4,7 @@ import Testing
 
 /// The neighbour lists of all topologies; `grid`, `line`, `total` and the trees are Maelstrom's.
 struct TopologyTests {
-    private func lists(_ topology: Topology, _ nodeCount: Int) -> [[Int]] {
+    private func lists(_ topology: ClusterTopology, _ nodeCount: Int) -> [[Int]] {
         topology.neighbors(nodeCount: nodeCount).map { $0.map(\.index) }
     }
 
@@ -45,8 +45,8 @@ struct TopologyTests {
         #expect(lists(.total, 4) == [[1, 2, 3], [0, 2, 3], [0, 1, 3], [0, 1, 2]])
     }
 
-    @Test(arguments: [(Topology.tree2, 2), (.tree3, 3), (.tree4, 4)])
-    func treesAreInHeapOrder(topology: Topology, arity: Int) {
+    @Test(arguments: [(ClusterTopology.tree2, 2), (.tree3, 3), (.tree4, 4)])
+    func treesAreInHeapOrder(topology: ClusterTopology, arity: Int) {
         let tree = lists(topology, 25)
         for child in 1..<25 {
             let parent = (child - 1) / arity
@@ -66,9 +66,9 @@ struct TopologyTests {
         #expect(Graph.diameter(heap) == 5)
     }
 
-    @Test(arguments: Topology.allCases.filter(\.isUndirected), [1, 2, 3, 10, 25, 26])
+    @Test(arguments: ClusterTopology.all.filter(\.isUndirected), [1, 2, 3, 10, 25, 26])
     func undirectedTopologiesAreSymmetricConnectedAndWithoutSelfLoops(
-        topology: Topology, nodeCount: Int
+        topology: ClusterTopology, nodeCount: Int
     ) {
         let neighbors = lists(topology, nodeCount)
         for (node, list) in neighbors.enumerated() {
@@ -84,8 +84,8 @@ struct TopologyTests {
         arguments: [
             (.grid, 8), (.line, 24), (.ring, 12), (.heap, 5), (.total, 1), (.star, 2),
             (.tree2, 8), (.tree3, 6), (.tree4, 5),
-        ] as [(Topology, Int)])
-    func theDiameterIsTheLongestOfAllShortestWays(topology: Topology, hops: Int) {
+        ] as [(ClusterTopology, Int)])
+    func theDiameterIsTheLongestOfAllShortestWays(topology: ClusterTopology, hops: Int) {
         #expect(topology.diameter(nodeCount: 25) == hops)
         #expect(topology.diameter(nodeCount: 1) == 0)
         for nodeCount in [2, 3, 7, 24, 50] {

@@ -74,7 +74,7 @@ struct ClusterSnapshotTests {
     }
 
     @Test func withoutFaultsNoNodeIsEverOutdated() {
-        var scenario = Preset.maelstromGrid.scenario
+        var scenario = NamedScenario.maelstromGrid.scenario
         scenario.workload.timeLimit = .seconds(5)
         var cluster = SimulatedCluster(scenario, isTraceMeasured: true, isObserved: true)
         for tick in 1...60 as ClosedRange<Int64> {
@@ -94,7 +94,7 @@ struct ClusterSnapshotTests {
         ], [100, 1_500])
     func noNodeIsOutdatedWhileASlowValueSpreads(spreading: BroadcastProtocol, latency: Int) {
         var scenario = Scenario.idle
-        (scenario.overlay, scenario.broadcastProtocol) = (.line, spreading)
+        (scenario.topology, scenario.broadcastProtocol) = (.line, spreading)
         scenario.network.latency.meanMilliseconds = latency
         var cluster = SimulatedCluster(scenario, isTraceMeasured: true, isObserved: true)
         cluster.apply(.broadcast(at: NodeID(3)))

@@ -62,14 +62,14 @@ struct DeliveryMetricsTests {
         crashTime: Int64, counts: Bool
     ) {
         var scenario = Self.scenario(.gossipSub(), crashes: false)
-        (scenario.nodeCount, scenario.overlay) = (2, .total)
+        (scenario.nodeCount, scenario.topology) = (2, .total)
         (scenario.workload.rate, scenario.workload.timeLimit) = (0, nil)
         let kill = Fault.kill(.nodes(.nodes(NodeSet([NodeID(1)]))))
         scenario.faults = [
             ScheduledFault(kill, from: .milliseconds(crashTime), to: .milliseconds(500))
         ]
         var run = WatchedRun(scenario)
-        run.apply(LiveCommand.broadcast(at: NodeID(0)))
+        run.apply(ClusterCommand.broadcast(at: NodeID(0)))
         run.run(until: .zero + .seconds(5))
         let arrivals = run.arrivals(of: ValueID(0))?.arrivals ?? []
         #expect(arrivals.count == (counts ? 2 : 3) && run.report.deliveryLatencies.count == 1)
@@ -81,10 +81,10 @@ struct DeliveryMetricsTests {
         var scenario = Self.scenario(.flood, crashes: false)
         (scenario.workload.rate, scenario.workload.timeLimit) = (0, nil)
         var run = WatchedRun(scenario)
-        run.apply(LiveCommand.broadcast(at: NodeID(0)))
+        run.apply(ClusterCommand.broadcast(at: NodeID(0)))
         run.run(until: .zero + .milliseconds(150))
-        run.apply(LiveCommand.change(.overlay(.total)))
-        run.apply(LiveCommand.broadcast(at: NodeID(0)))
+        run.apply(ClusterCommand.change(.topology(.total)))
+        run.apply(ClusterCommand.broadcast(at: NodeID(0)))
         run.run(until: .zero + .seconds(1))
         let duplicates: Double = 11 * 10 / 12
         #expect(run.report.deliveryLatencies.count == 22)
@@ -95,12 +95,12 @@ struct DeliveryMetricsTests {
 
     @Test func `a value that is spreading does not lower the duplicates on the screen`() {
         var scenario = Self.scenario(.flood, crashes: false)
-        (scenario.workload.rate, scenario.workload.timeLimit, scenario.overlay) = (0, nil, .total)
+        (scenario.workload.rate, scenario.workload.timeLimit, scenario.topology) = (0, nil, .total)
         var run = WatchedRun(scenario)
-        run.apply(LiveCommand.broadcast(at: NodeID(0)))
+        run.apply(ClusterCommand.broadcast(at: NodeID(0)))
         run.run(until: .zero + .seconds(1))
         let settled = run.snapshot(newest: 0)[.duplicatesPerNode]
-        run.apply(LiveCommand.broadcast(at: NodeID(0)))
+        run.apply(ClusterCommand.broadcast(at: NodeID(0)))
         #expect(run.snapshot(newest: 0)[.duplicatesPerNode] != settled)
         #expect(run.snapshot(newest: 0)[.settledDuplicates] == settled)
     }

@@ -132,6 +132,6 @@ import Testing
 
 extension GroupMeasurements: TraceSink {
     mutating func record(_ event: TraceEvent, at instant: Instant) {
-        fold(RunEvent(event), at: instant)
+        fold(event, at: instant)
     }
 }

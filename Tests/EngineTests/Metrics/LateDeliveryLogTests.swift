@@ -9,10 +9,10 @@ struct LateDeliveryLogTests {
     init() { run = Self.start(.ring) }
 
     /// Returns a quiet flood of nine nodes, 100 ms apart.
-    private static func start(_ overlay: Overlay, repairs: Bool = false) -> WatchedRun {
+    private static func start(_ topology: ClusterTopology, repairs: Bool = false) -> WatchedRun {
         var scenario = Scenario()
         scenario.nodeCount = 9
-        scenario.overlay = overlay
+        scenario.topology = topology
         scenario.network.delivery = .ideal
         scenario.workload.rate = 0
         scenario.workload.timeLimit = nil
@@ -30,14 +30,14 @@ struct LateDeliveryLogTests {
     }
 
     /// Gives each command, and then lets some milliseconds pass.
-    private mutating func play(_ steps: (LiveCommand, Int64)...) {
+    private mutating func play(_ steps: (ClusterCommand, Int64)...) {
         for (command, milliseconds) in steps {
             run.apply(command)
             run.run(until: run.now + .milliseconds(milliseconds))
         }
     }
 
-    private let broadcast = LiveCommand.broadcast(at: NodeID(0))
+    private let broadcast = ClusterCommand.broadcast(at: NodeID(0))
 
     private var late: NodeSet? { run.arrivals(of: ValueID(0))?.lateNodes }
 
@@ -116,7 +116,7 @@ struct LateDeliveryLogTests {
 
     @Test mutating func `A paused node is late, with the nodes behind it`() {
         run = Self.start(.line)
-        let pause = LiveCommand.strike(.pause(.nodes(.nodes(Self.nodes([6])))))
+        let pause = ClusterCommand.strike(.pause(.nodes(.nodes(Self.nodes([6])))))
         play((broadcast, 550), (pause, 1_000), (.resume(NodeID(6)), 1_000))
         #expect(late == Self.nodes(6...8))
     }
@@ -129,7 +129,7 @@ struct LateDeliveryLogTests {
 
     @Test mutating func `A node that recovers a value after a crash is late`() {
         run = Self.start(.line, repairs: true)
-        let kill = LiveCommand.strike(.kill(.nodes(.nodes(Self.nodes([3])))))
+        let kill = ClusterCommand.strike(.kill(.nodes(.nodes(Self.nodes([3])))))
         play((broadcast, 1_000), (kill, 100), (.restart(NodeID(3)), 0))
         #expect(backlog.missing.deliveryCount == 1)
         run.run(until: run.now + .seconds(20))
@@ -138,7 +138,7 @@ struct LateDeliveryLogTests {
 
     @Test mutating func `A node that restarts before the value comes near is not late`() {
         run = Self.start(.line)
-        let kill = LiveCommand.strike(.kill(.nodes(.nodes(Self.nodes([8])))))
+        let kill = ClusterCommand.strike(.kill(.nodes(.nodes(Self.nodes([8])))))
         play((broadcast, 150), (kill, 100), (.restart(NodeID(8)), 1_000))
         #expect(late == NodeSet() && run.currentPeriod.timely.deliveries.count == 8)
     }

@@ -90,7 +90,7 @@ struct MessageOutcomeTests {
         scenario.workload.rate = 0
         var run = WatchedRun(scenario)
         run.run(until: .zero + .milliseconds(500))
-        run.apply(.change(.overlay(.grid)))
+        run.apply(.change(.topology(.grid)))
         run.run(until: .zero + .milliseconds(580))
 
         let outcomes = run.snapshot(newest: 1).statistics.traffic.outcomes

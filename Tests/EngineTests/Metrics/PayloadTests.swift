@@ -85,13 +85,13 @@ struct PayloadTests {
     @Test(.needsOptimizedEngine)
     func digestsCostOverHalfOfWhatPushPullDoes() throws {
         func bytesPerOperation(_ mode: AntiEntropy.Mode) throws -> Double {
-            var scenario = Preset.maelstromGrid.scenario
+            var scenario = NamedScenario.maelstromGrid.scenario
             scenario.broadcastProtocol.antiEntropy = AntiEntropy(
                 mode, every: .seconds(2), fanout: 1)
             return try #require(Experiment(scenario).run().traffic.bytesPerOperation)
         }
         let none = try #require(
-            Experiment(Preset.maelstromGrid.scenario).run().traffic.bytesPerOperation)
+            Experiment(NamedScenario.maelstromGrid.scenario).run().traffic.bytesPerOperation)
         let pushPull = try bytesPerOperation(.pushPull) - none
         let digest = try bytesPerOperation(.pushPullDigest) - none
         #expect((0.5...0.6).contains(digest / pushPull), "\(digest) of \(pushPull)")

@@ -10,7 +10,7 @@ struct RedundancyLogTests {
         (scenario.workload.rate, scenario.workload.timeLimit) = (0, nil)
         scenario.broadcastProtocol.antiEntropy = nil
         var run = WatchedRun(scenario)
-        run.apply(LiveCommand.broadcast(at: NodeID(0)))
+        run.apply(ClusterCommand.broadcast(at: NodeID(0)))
         run.run(until: .zero + .milliseconds(50))
         return run
     }

@@ -131,8 +131,9 @@ struct ValueJourneyTests {
         #expect(traffic.duplicateCount > 0)
     }
 
-    @Test(.needsOptimizedEngine, arguments: [(Topology.tree4, 24), (.line, 24), (.grid, 56)])
-    func aFloodCostsWhatItsLinksSay(topology: Topology, messageCount: Int) {
+    @Test(
+        .needsOptimizedEngine, arguments: [(ClusterTopology.tree4, 24), (.line, 24), (.grid, 56)])
+    func aFloodCostsWhatItsLinksSay(topology: ClusterTopology, messageCount: Int) {
         var scenario = Scenario()
         scenario.topology = topology
         scenario.workload.timeLimit = .seconds(1)
@@ -145,8 +146,8 @@ struct ValueJourneyTests {
         }
     }
 
-    @Test(.needsOptimizedEngine, arguments: [Topology.grid, .heap, .tree3, .ring])
-    func hopsAreDistancesWhereAllLatenciesAreEqual(topology: Topology) {
+    @Test(.needsOptimizedEngine, arguments: [ClusterTopology.grid, .heap, .tree3, .ring])
+    func hopsAreDistancesWhereAllLatenciesAreEqual(topology: ClusterTopology) {
         var scenario = Scenario()
         scenario.topology = topology
         scenario.network.delivery = .ideal
@@ -166,7 +167,7 @@ struct ValueJourneyTests {
     }
 
     @Test func theRunIsThatOfAnExperiment() {
-        let scenario = Preset.blogFaultTolerant.scenario
+        let scenario = NamedScenario.blogFaultTolerant.scenario
         var expected: RunProgress?
         let report = Experiment(scenario).run {
             expected = $0

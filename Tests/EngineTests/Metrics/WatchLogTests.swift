@@ -17,12 +17,12 @@ struct WatchLogTests {
             traced.run(until: instant)
             watched.run(until: instant)
             for entry in traced.sink.entries[noted...] {
-                expected.fold(RunEvent(entry.event), at: entry.instant)
+                expected.fold(entry.event, at: entry.instant)
             }
             noted = traced.sink.entries.count
             let kinds = Journal.Kind.allCases
-            let latest = watched.watchLog.journal.newest(6_000, of: kinds)
-            #expect(latest == expected.journal.newest(6_000, of: kinds))
+            let latest = watched.watchLog.journal.latest(6_000, of: kinds)
+            #expect(latest == expected.journal.latest(6_000, of: kinds))
             // The journal keeps the newest events of each kind, as they are in the trace.
             #expect(latest.allSatisfy { traced.sink.entries[$0.number].event == $0.event })
             #expect(watched.watchLog.loads == expected.loads)

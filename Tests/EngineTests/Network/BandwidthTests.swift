@@ -49,7 +49,7 @@ struct BandwidthTests {
         (scenario.nodeCount, scenario.topology, scenario.network.delivery) = (4, .total, .ideal)
         (scenario.workload.valueSize, scenario.network.nodeBandwidth) = (9_932, 8_000_000)
         var run = WatchedRun(scenario)
-        run.apply(LiveCommand.broadcast(at: NodeID(0)))
+        run.apply(ClusterCommand.broadcast(at: NodeID(0)))
         let copies = run.uplink(of: NodeID(0)).copies
         let (starts, ends) = (copies.map(\.start), copies.map(\.end))
         try #require(copies.count == 3)
@@ -70,8 +70,8 @@ struct BandwidthTests {
             scenario.network.nodeBandwidth = 1_000_000
             var run = WatchedRun(scenario)
             let link = LinkGroup.way(.some(0), .some(1))
-            run.apply(LiveCommand.strike(.duplication(link, share: isDuplicated ? 1 : 0)))
-            run.apply(LiveCommand.broadcast(at: NodeID(0)))
+            run.apply(ClusterCommand.strike(.duplication(link, share: isDuplicated ? 1 : 0)))
+            run.apply(ClusterCommand.broadcast(at: NodeID(0)))
             run.run(until: .zero + .seconds(5))
             return run.arrivals(of: ValueID(0))?.arrivals.last?.at
         }

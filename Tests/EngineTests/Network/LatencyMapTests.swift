@@ -64,7 +64,7 @@ struct LatencyMapTests {
     }
 
     @Test func aMapThatSaysTheSameEverywhereIsTheSameRun() {
-        var plain = Preset.blogHeap.scenario
+        var plain = NamedScenario.blogHeap.scenario
         plain.workload.timeLimit = .seconds(2)
         plain.network.latency = LatencyModel(meanMilliseconds: 30, distribution: .exponential)
         var mapped = plain

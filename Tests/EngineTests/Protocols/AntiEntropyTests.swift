@@ -20,7 +20,7 @@ struct AntiEntropyTests {
     private func node(_ mode: AntiEntropy.Mode, holding values: [Int] = []) -> BroadcastNode {
         var node = BroadcastNode.example(
             BroadcastProtocol(
-                dissemination: .none,
+                .antiEntropyOnly,
                 antiEntropy: AntiEntropy(mode, every: .seconds(1), fanout: 1)))
         for value in values { _ = node.outputs(of: .broadcast(ValueID(value), client)) }
         return node

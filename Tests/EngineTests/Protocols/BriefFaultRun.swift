@@ -21,7 +21,7 @@ struct BriefFaultRun {
     /// The lowest number that the next fault may name, so that each pair is tried in one order.
     private var nextMessage: Int
     /// The commands that begin and end outages, at their times.
-    private var outages: [(time: Instant, command: LiveCommand)] = []
+    private var outages: [(time: Instant, command: ClusterCommand)] = []
     /// The time by which all faults have ended.
     private var calm = windowEnd
     /// The cluster and its faults, for the message of a failed test.

@@ -14,7 +14,7 @@ struct DisseminationTests {
     }
 
     @Test func withoutDisseminationAValueStaysWhereItIs() {
-        var node = BroadcastNode.example(BroadcastProtocol(dissemination: .none))
+        var node = BroadcastNode.example(BroadcastProtocol(.antiEntropyOnly))
         #expect(
             node.outputs(of: .broadcast(ValueID(5), client)) == [
                 .learned(ValueID(5), from: nil), .acknowledgeBroadcast(client),
@@ -26,7 +26,7 @@ struct DisseminationTests {
     }
 
     @Test func anInfectedNodeSendsAValueOnceToDifferentOtherNodesAndNeverAgain() {
-        let infection = BroadcastProtocol(dissemination: .infectAndDie(fanout: 3))
+        let infection = BroadcastProtocol(.infectAndDie(fanout: 3))
         var node = BroadcastNode.example(id: 2, of: 10, neighbors: [1], infection)
         var receivers: Set<NodeID> = []
         for value in 0..<100 {
@@ -42,7 +42,7 @@ struct DisseminationTests {
     }
 
     @Test func everyNodeInfectsOthersOfItsOwn() {
-        let infection = BroadcastProtocol(dissemination: .infectAndDie(fanout: 3))
+        let infection = BroadcastProtocol(.infectAndDie(fanout: 3))
         let choices = (0..<10).map { id in
             var node = BroadcastNode.example(id: id, of: 1_000, infection)
             return node.outputs(of: .broadcast(ValueID(0), client)).compactMap(\.receiver)
@@ -52,7 +52,7 @@ struct DisseminationTests {
 
     @Test func aBatchOfAnInfectedNodeGoesToTheSameRandomNodesAsAWhole() {
         let infection = BroadcastProtocol(
-            dissemination: .infectAndDie(fanout: 2),
+            .infectAndDie(fanout: 2),
             batching: .every(.milliseconds(50), sendsEmpty: false))
         var node = BroadcastNode.example(of: 10, infection)
         _ = node.outputs(of: .started)
@@ -68,7 +68,7 @@ struct DisseminationTests {
 
     @Test func emptyBatchesOfAnInfectedNodeGoToRandomNodesToo() {
         let infection = BroadcastProtocol(
-            dissemination: .infectAndDie(fanout: 2),
+            .infectAndDie(fanout: 2),
             batching: .every(.milliseconds(50), sendsEmpty: true))
         var node = BroadcastNode.example(of: 10, infection)
         _ = node.outputs(of: .started)
@@ -80,7 +80,7 @@ struct DisseminationTests {
 
     @Test func onlyTheNodeThatAcceptedAValueSendsItDirectly() {
         var node = BroadcastNode.example(
-            id: 2, of: 5, neighbors: [1], BroadcastProtocol(dissemination: .direct))
+            id: 2, of: 5, neighbors: [1], BroadcastProtocol(.direct))
         let outputs = node.outputs(of: .broadcast(ValueID(3), client))
         #expect(Set(outputs.compactMap(\.receiver)) == Set([0, 1, 3, 4].map(NodeID.init)))
         #expect(outputs.compactMap(\.receiver).count == 4)
@@ -95,7 +95,7 @@ struct DisseminationTests {
         var node = BroadcastNode.example(neighbors: [1], BroadcastProtocol(batching: batching))
         _ = node.outputs(of: .started)
         _ = node.outputs(of: .broadcast(ValueID(2), client))
-        let silent = BroadcastProtocol(dissemination: .none, batching: batching)
+        let silent = BroadcastProtocol(.antiEntropyOnly, batching: batching)
         #expect(node.outputs(of: .protocolChanged(silent)) == [.send(batch([2]), to: NodeID(1))])
     }
 }

@@ -4,9 +4,11 @@ import Testing
 
 /// Gossip among neighbours, the end of a run at convergence, and the mass of push-sum.
 struct EpidemicTests {
-    private func scenario(_ rule: DisseminationRule, on overlay: Overlay = .grid) -> Scenario {
+    private func scenario(_ rule: DisseminationRule, on topology: ClusterTopology = .grid)
+        -> Scenario
+    {
         var scenario = NamedScenario.epidemic.scenario
-        scenario.overlay = overlay
+        scenario.topology = topology
         scenario.broadcastProtocol.switchRule(rule)
         return scenario
     }
@@ -90,7 +92,7 @@ struct EpidemicTests {
         scenario.workload.timeLimit = nil
         var run = WatchedRun(scenario)
         run.run(until: .zero + .seconds(1))
-        run.apply(LiveCommand.broadcast(at: NodeID(3)))
+        run.apply(ClusterCommand.broadcast(at: NodeID(3)))
         run.run(until: .zero + .seconds(15))
         let report = run.report
         #expect(report.protocolMetrics["mean"] == 14 && report.epidemic.rounds != nil)

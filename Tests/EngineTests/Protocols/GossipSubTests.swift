@@ -36,7 +36,7 @@ struct GossipSubTests {
     @discardableResult
     private func broadcast(at node: Int, in run: inout WatchedRun) -> [ValueArrivals.Arrival] {
         let value = ValueID(run.snapshot(newest: 0).valueCount)
-        run.apply(LiveCommand.broadcast(at: NodeID(node)))
+        run.apply(ClusterCommand.broadcast(at: NodeID(node)))
         run.run(until: run.now + .seconds(5))
         return run.arrivals(of: value)?.arrivals ?? []
     }
@@ -61,13 +61,13 @@ struct GossipSubTests {
     @Test func `nodes replace their crashed peers, and take them back after a restart`() {
         var run = cluster()
         let crashed = NodeSet(Self.nodes.prefix(10))
-        run.apply(LiveCommand.strike(.kill(.nodes(.nodes(crashed)))))
+        run.apply(ClusterCommand.strike(.kill(.nodes(.nodes(crashed)))))
         run.run(until: run.now + .seconds(3))
         for mesh in meshes(run).dropFirst(10) {
             #expect(mesh.count >= 6 && !mesh.contains(where: crashed.contains))
         }
         #expect(broadcast(at: 20, in: &run).count == 30)
-        for node in crashed { run.apply(LiveCommand.restart(node)) }
+        for node in crashed { run.apply(ClusterCommand.restart(node)) }
         run.run(until: run.now + .seconds(5))
         #expect(meshes(run).allSatisfy { $0.count >= 6 } && isSymmetric(meshes(run)))
         #expect(broadcast(at: 0, in: &run).count == Self.nodeCount)
@@ -75,14 +75,14 @@ struct GossipSubTests {
 
     @Test(arguments: [1, 200, 900] as [Int64], UInt64(1)...4)
     func `peers notice a crash that is shorter than a heartbeat`(downtime: Int64, seed: UInt64) {
-        var run = cluster(seed: seed) { $0.overlay = .grid }
+        var run = cluster(seed: seed) { $0.topology = .grid }
         let crashed = NodeID(9)
-        run.apply(LiveCommand.broadcast(at: NodeID(0)))
+        run.apply(ClusterCommand.broadcast(at: NodeID(0)))
         run.run(until: run.now + .milliseconds(500))
         #expect(run.arrivals(of: ValueID(0))?.arrivals.count { $0.node == crashed } == 1)
-        run.apply(LiveCommand.strike(.kill(.nodes(.nodes(NodeSet([crashed]))))))
+        run.apply(ClusterCommand.strike(.kill(.nodes(.nodes(NodeSet([crashed]))))))
         run.run(until: run.now + .milliseconds(downtime))
-        run.apply(LiveCommand.restart(crashed))
+        run.apply(ClusterCommand.restart(crashed))
         run.run(until: run.now + .seconds(5))
         #expect(run.arrivals(of: ValueID(0))?.arrivals.count { $0.node == crashed } == 2)
         #expect(isSymmetric(meshes(run)))
@@ -97,9 +97,9 @@ struct GossipSubTests {
             meshes(run).prefix(20).joined().count(where: other.contains)
         }
         let cut = LinkGroup(from: .nodes(side), to: .nodes(other), isMutual: true)
-        run.apply(LiveCommand.strike(.cut(cut)))
+        run.apply(ClusterCommand.strike(.cut(cut)))
         #expect(broadcast(at: 0, in: &run).count == 20 && crossingCount(run) == 0)
-        run.apply(LiveCommand.heal)
+        run.apply(ClusterCommand.heal)
         run.run(until: run.now + .seconds(5))
         #expect(crossingCount(run) > 20 && isSymmetric(meshes(run)))
         #expect(broadcast(at: 0, in: &run).count == Self.nodeCount)
@@ -111,13 +111,13 @@ struct GossipSubTests {
     func `restarted nodes get a recent value back`(
         crash: (nodes: ClosedRange<Int>, start: Int, downtime: Int), seed: UInt64
     ) {
-        var run = cluster(seed: seed) { ($0.nodeCount, $0.overlay) = (6, .ring) }
+        var run = cluster(seed: seed) { ($0.nodeCount, $0.topology) = (6, .ring) }
         let crashed = NodeSet(crash.nodes.map(NodeID.init))
-        run.apply(LiveCommand.broadcast(at: NodeID(0)))
+        run.apply(ClusterCommand.broadcast(at: NodeID(0)))
         run.run(until: run.now + .milliseconds(Int64(crash.start)))
-        run.apply(LiveCommand.strike(.kill(.nodes(.nodes(crashed)))))
+        run.apply(ClusterCommand.strike(.kill(.nodes(.nodes(crashed)))))
         run.run(until: run.now + .milliseconds(Int64(crash.downtime)))
-        for node in crashed { run.apply(LiveCommand.restart(node)) }
+        for node in crashed { run.apply(ClusterCommand.restart(node)) }
         run.run(until: run.now + .seconds(5))
         #expect(run.arrivals(of: ValueID(0))?.arrivals.count == 6 + crashed.count)
     }
@@ -132,10 +132,10 @@ struct GossipSubTests {
             let others = some.complement(nodeCount: Self.nodeCount)
             let cut = LinkGroup(from: .nodes(some), to: .nodes(others), isMutual: true)
             let isCrash = random.next() % 2 == 0
-            run.apply(LiveCommand.strike(isCrash ? .kill(.nodes(.nodes(some))) : .cut(cut)))
+            run.apply(ClusterCommand.strike(isCrash ? .kill(.nodes(.nodes(some))) : .cut(cut)))
             run.run(until: run.now + .milliseconds(60) + random.span(below: .milliseconds(400)))
-            run.apply(LiveCommand.heal)
-            for node in some where isCrash { run.apply(LiveCommand.restart(node)) }
+            run.apply(ClusterCommand.heal)
+            for node in some where isCrash { run.apply(ClusterCommand.restart(node)) }
             run.run(until: run.now + random.span(below: .milliseconds(400)))
         }
         run.run(until: run.now + .seconds(5))
@@ -148,11 +148,11 @@ struct GossipSubTests {
         let lone = NodeSet([NodeID(7)])
         let others = lone.complement(nodeCount: Self.nodeCount)
         run.apply(
-            LiveCommand.strike(
+            ClusterCommand.strike(
                 .cut(LinkGroup(from: .nodes(lone), to: .nodes(others), isMutual: true))))
-        run.apply(LiveCommand.broadcast(at: NodeID(0)))
+        run.apply(ClusterCommand.broadcast(at: NodeID(0)))
         run.run(until: run.now + .seconds(1))
-        run.apply(LiveCommand.heal)
+        run.apply(ClusterCommand.heal)
         run.run(until: run.now + .seconds(2))
         let last = run.arrivals(of: ValueID(0))?.arrivals.last
         #expect(last?.node == NodeID(7) && last?.kind == .repair)
@@ -165,17 +165,17 @@ struct GossipSubTests {
     ) {
         var run = cluster(seed: seed) { $0.nodeCount = 2 }
         let cut = LinkGroup(from: .some(0), to: .some(1), isMutual: true)
-        let commands: [LiveCommand] = [.strike(.cut(cut)), .broadcast(at: NodeID(0))]
+        let commands: [ClusterCommand] = [.strike(.cut(cut)), .broadcast(at: NodeID(0))]
         for command in isInFlight ? commands.reversed() : commands { run.apply(command) }
         run.run(until: run.now + .milliseconds(isInFlight ? 100 : 700))
-        run.apply(LiveCommand.heal)
+        run.apply(ClusterCommand.heal)
         run.run(until: run.now + .seconds(2))
         #expect(run.arrivals(of: ValueID(0))?.arrivals.count == 2)
     }
 
     @Test func `a new topology replaces the mesh, and loses no value`() {
         var run = cluster()
-        run.apply(LiveCommand.change(.overlay(.grid)))
+        run.apply(ClusterCommand.change(.topology(.grid)))
         #expect(broadcast(at: 0, in: &run).count == Self.nodeCount)
         // A link may be missing because of an earlier back-off.
         for (mesh, neighbors) in zip(meshes(run), run.snapshot(newest: 0).neighbors) {
@@ -188,16 +188,16 @@ struct GossipSubTests {
         var smaller = run.currentScenario.broadcastProtocol
         smaller.rule.meshDegree = 3
         smaller.rule[GossipSubKeys.dHigh] = 5
-        run.apply(LiveCommand.change(.broadcastProtocol(smaller)))
+        run.apply(ClusterCommand.change(.broadcastProtocol(smaller)))
         run.run(until: run.now + .seconds(5))
         #expect(try (2..<5).contains(metric("mesh-degree", in: run)))
     }
 
     // MARK: Values
 
-    @Test(arguments: [Overlay.grid, .heap, .total])
-    func `a value before the first heartbeat reaches all nodes`(overlay: Overlay) {
-        var run = cluster(until: .zero) { $0.overlay = overlay }
+    @Test(arguments: [ClusterTopology.grid, .heap, .total])
+    func `a value before the first heartbeat reaches all nodes`(topology: ClusterTopology) {
+        var run = cluster(until: .zero) { $0.topology = topology }
         #expect(broadcast(at: 3, in: &run).count == Self.nodeCount)
     }
 
@@ -241,7 +241,7 @@ struct GossipSubTests {
             $0.broadcastProtocol.rule[GossipSubKeys.floodPublish] = true
             $0.broadcastProtocol.rule[GossipSubKeys.floodPublishLimit] = limit
         }
-        run.apply(LiveCommand.broadcast(at: NodeID(0)))
+        run.apply(ClusterCommand.broadcast(at: NodeID(0)))
         let (receivers, mesh) = (
             run.uplink(of: NodeID(0)).copies.map(\.message.destination), meshes(run)[0]
         )

@@ -12,7 +12,7 @@ struct HeadlineTests {
     }
 
     private func spread(in run: inout WatchedRun, seconds: Int64) -> ProtocolState.Headline? {
-        run.apply(LiveCommand.broadcast(at: NodeID(0)))
+        run.apply(ClusterCommand.broadcast(at: NodeID(0)))
         run.run(until: run.now + .seconds(seconds))
         return run.snapshot(newest: 1).protocolState.headline
     }
@@ -42,7 +42,7 @@ struct HeadlineTests {
         spreading.switchRule(.memberlist())
         var run = quietRun(spreading, nodeCount: 9)
         run.run(until: .zero + .seconds(1))
-        run.apply(LiveCommand.strike(.kill(.nodes(.nodes(NodeSet([NodeID(7)]))))))
+        run.apply(ClusterCommand.strike(.kill(.nodes(.nodes(NodeSet([NodeID(7)]))))))
         #expect(run.snapshot(newest: 1).protocolState.headline == nil)
         run.run(until: .zero + .seconds(30))
         let headline = try #require(run.snapshot(newest: 1).protocolState.headline)
@@ -54,7 +54,7 @@ struct HeadlineTests {
     @Test(arguments: 0..<25)
     func aFloodShowsItsHopsTimesTheLatency(origin: Int) throws {
         var run = WatchedRun(Scenario.idle.seeded(UInt64(origin)))
-        run.apply(LiveCommand.broadcast(at: NodeID(origin)))
+        run.apply(ClusterCommand.broadcast(at: NodeID(origin)))
         run.run(until: .zero + .seconds(2))
         let path = try #require(run.arrivals(of: ValueID(0)))
         let (row, column) = origin.quotientAndRemainder(dividingBy: 5)
@@ -84,7 +84,7 @@ struct HeadlineTests {
 
     @Test func onlyMessagesWithAValueCountTowardsIt() throws {
         var run = quietRun(.antiEntropyOnly(AntiEntropy(.pull, every: .seconds(1), fanout: 1)))
-        run.apply(LiveCommand.broadcast(at: NodeID(0)))
+        run.apply(ClusterCommand.broadcast(at: NodeID(0)))
         run.run(until: .zero + .seconds(1))
         let count = try #require(run.arrivals(of: ValueID(0))?.messageCount)
         #expect(count < 12 && run.report.traffic.serverSendCount >= 25)

@@ -50,15 +50,4 @@ struct HubRestartTests {
             #expect(endsInAgreement(scenario), "seed \(seed)")
         }
     }
-
-    @Test func `Legacy restarts leave the hub asleep, and matter only after a kill`() {
-        var scenario = Self.scenario(seed: 1, [])
-        let digest = Experiment(scenario).run().digest
-        scenario.hasLegacyRestarts = true
-        #expect(Experiment(scenario).run().digest == digest)
-
-        scenario.faults = [ScheduledFault(.kill(.nodes(.some(0))), 7_999, 8_000)]
-        scenario.workload.valueInterval = .seconds(5)
-        #expect(!endsInAgreement(scenario))
-    }
 }

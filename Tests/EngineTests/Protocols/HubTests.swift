@@ -11,7 +11,7 @@ struct HubTests {
         var scenario = Scenario()
         scenario.nodeCount = nodeCount
         scenario.broadcastProtocol = BroadcastProtocol(
-            dissemination: .none, batching: .every(.milliseconds(interval), sendsEmpty: false))
+            .antiEntropyOnly, batching: .every(.milliseconds(interval), sendsEmpty: false))
         scenario.broadcastProtocol.rule = .hub
         scenario.workload.timeLimit = .seconds(20)
         change(&scenario)

@@ -11,7 +11,7 @@ struct MemberlistTests {
         scenario.network.delivery = .ideal
         scenario.network.latency.meanMilliseconds = 1
         scenario.broadcastProtocol = BroadcastProtocol(
-            dissemination: .none, batching: .every(.milliseconds(200), sendsEmpty: false))
+            .antiEntropyOnly, batching: .every(.milliseconds(200), sendsEmpty: false))
         scenario.broadcastProtocol.rule = .memberlist(
             fanout: fanout, multiplier: multiplier, probes: false)
         return scenario

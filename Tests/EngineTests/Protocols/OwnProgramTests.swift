@@ -39,7 +39,7 @@ private struct OwnCluster {
             nodes.append(
                 BroadcastNode(
                     id: NodeID(node), nodeCount: 4,
-                    neighbors: Topology.line.neighbors(of: node, nodeCount: 4),
+                    neighbors: ClusterTopology.line.neighbors(of: node, nodeCount: 4),
                     protocol: broadcastProtocol,
                     random: RandomStream(seed: 5, purpose: .node, index: node)))
         }

@@ -5,8 +5,8 @@ import Testing
 
 /// Broadcasts along trees that grow out of floods (Leitao, Pereira and Rodrigues, 2007).
 struct PlumtreeTests {
-    struct OverlayCase: CustomTestStringConvertible, Sendable {
-        let topology: Topology
+    struct TopologyCase: CustomTestStringConvertible, Sendable {
+        let topology: ClusterTopology
         let nodeCount: Int
         /// The number of links.
         let linkCount: Int
@@ -16,19 +16,19 @@ struct PlumtreeTests {
         var testDescription: String { "\(topology) of \(nodeCount)" }
     }
 
-    static let overlays = [
-        OverlayCase(topology: .grid, nodeCount: 25, linkCount: 40, dispensable: 12),
-        OverlayCase(topology: .grid, nodeCount: 7, linkCount: 8, dispensable: 1),
-        OverlayCase(topology: .total, nodeCount: 10, linkCount: 45, dispensable: 4),
-        OverlayCase(topology: .ring, nodeCount: 9, linkCount: 9, dispensable: 7),
+    static let topologies = [
+        TopologyCase(topology: .grid, nodeCount: 25, linkCount: 40, dispensable: 12),
+        TopologyCase(topology: .grid, nodeCount: 7, linkCount: 8, dispensable: 1),
+        TopologyCase(topology: .total, nodeCount: 10, linkCount: 45, dispensable: 4),
+        TopologyCase(topology: .ring, nodeCount: 9, linkCount: 9, dispensable: 7),
     ]
 
-    private static func cluster(_ overlay: OverlayCase) -> Simulator<Payloads> {
+    private static func cluster(_ topology: TopologyCase) -> Simulator<Payloads> {
         var scenario = Scenario.idle
-        scenario.nodeCount = overlay.nodeCount
-        scenario.topology = overlay.topology
+        scenario.nodeCount = topology.nodeCount
+        scenario.topology = topology.topology
         scenario.network.delivery = .ideal
-        scenario.broadcastProtocol.dissemination = .none
+        scenario.broadcastProtocol.rule = .antiEntropyOnly
         scenario.broadcastProtocol.rule = .plumtree(graftTimeout: .seconds(1))
         return Simulator(scenario, sink: Payloads())
     }
@@ -43,12 +43,12 @@ struct PlumtreeTests {
         return cluster.sink.since(before)
     }
 
-    @Test(arguments: overlays)
+    @Test(arguments: topologies)
     func `the first broadcast floods, and later ones of its node follow the tree`(
-        overlay: OverlayCase
+        topology: TopologyCase
     ) {
-        var cluster = Self.cluster(overlay)
-        let (nodes, links) = (overlay.nodeCount, overlay.linkCount)
+        var cluster = Self.cluster(topology)
+        let (nodes, links) = (topology.nodeCount, topology.linkCount)
         for source in 0..<nodes {
             let first = Self.broadcast(at: source, in: &cluster)
             #expect(first.sentCount == 2 * links - (nodes - 1))
@@ -61,14 +61,14 @@ struct PlumtreeTests {
         }
     }
 
-    @Test(arguments: overlays)
+    @Test(arguments: topologies)
     func `after a crash the others mend the tree, and nothing is redundant again`(
-        overlay: OverlayCase
+        topology: TopologyCase
     ) {
-        var cluster = Self.cluster(overlay)
+        var cluster = Self.cluster(topology)
         _ = Self.broadcast(at: 0, in: &cluster)
-        cluster.apply(.strike(.kill(.nodes(.some(overlay.dispensable)))))
-        let liveCount = overlay.nodeCount - 1
+        cluster.apply(.strike(.kill(.nodes(.some(topology.dispensable)))))
+        let liveCount = topology.nodeCount - 1
         #expect(Self.broadcast(at: 0, in: &cluster).learnedCount == liveCount - 1)
         _ = Self.broadcast(at: 0, in: &cluster)
         let later = Self.broadcast(at: 0, in: &cluster)
@@ -79,7 +79,7 @@ struct PlumtreeTests {
     @Test(.needsOptimizedEngine)
     func `the values of all nodes arrive under a load, with hardly any redundant`() {
         var scenario = Scenario()
-        scenario.broadcastProtocol.dissemination = .none
+        scenario.broadcastProtocol.rule = .antiEntropyOnly
         scenario.broadcastProtocol.rule = .plumtree(graftTimeout: .seconds(1))
         scenario.workload.timeLimit = .seconds(20)
         let report = Experiment(scenario).run()

@@ -4,13 +4,14 @@ import Testing
 
 /// The state that each protocol reports of itself.
 struct ProtocolStateTests {
-    private func run(_ rule: DisseminationRule, on overlay: Overlay = .grid) -> WatchedRun {
+    private func run(_ rule: DisseminationRule, on topology: ClusterTopology = .grid) -> WatchedRun
+    {
         var scenario = Scenario()
-        scenario.overlay = overlay
+        scenario.topology = topology
         scenario.broadcastProtocol.switchRule(rule)
         (scenario.workload.rate, scenario.workload.timeLimit) = (4, nil)
         var run = WatchedRun(scenario)
-        run.apply(LiveCommand.broadcast(at: NodeID(0)))
+        run.apply(ClusterCommand.broadcast(at: NodeID(0)))
         run.run(until: .zero + .milliseconds(2_050))
         return run
     }
@@ -27,7 +28,7 @@ struct ProtocolStateTests {
     @Test(arguments: DisseminationRule.all)
     func aNodeHasAtMostOneMarkAndNoneWhileItIsDown(rule: DisseminationRule) {
         var run = run(rule)
-        run.apply(LiveCommand.strike(.kill(.nodes(.nodes(NodeSet([NodeID(0)]))))))
+        run.apply(ClusterCommand.strike(.kill(.nodes(.nodes(NodeSet([NodeID(0)]))))))
         for marking in run.snapshot(newest: 8).protocolState.markings {
             let nodes = marking.groups.flatMap(\.nodes)
             #expect(nodes.count == NodeSet(nodes).count && !nodes.contains(NodeID(0)))
@@ -37,9 +38,9 @@ struct ProtocolStateTests {
 
     @Test func aSwitchOfProtocolsReplacesTheState() {
         var run = run(.pushSum())
-        run.apply(LiveCommand.change(.broadcastProtocol(.flood())))
+        run.apply(ClusterCommand.change(.broadcastProtocol(.flood())))
         #expect(run.snapshot(newest: 1).protocolState == ProtocolState())
-        run.apply(LiveCommand.change(.broadcastProtocol(.pushSum())))
+        run.apply(ClusterCommand.change(.broadcastProtocol(.pushSum())))
         #expect(run.snapshot(newest: 1).protocolState.charts.map(\.samples) == [[], []])
     }
 
@@ -55,7 +56,7 @@ struct ProtocolStateTests {
     @Test func theLinksOfTheHubFollowAFailover() {
         var run = run(.hub, on: .star)
         #expect(run.report(of: NodeID(7))?.links == [NodeID(0)])
-        run.apply(LiveCommand.strike(.kill(.nodes(.nodes(NodeSet([NodeID(0)]))))))
+        run.apply(ClusterCommand.strike(.kill(.nodes(.nodes(NodeSet([NodeID(0)]))))))
         run.run(until: .zero + .seconds(20))
         let links = run.report(of: NodeID(7))?.links
         #expect(links != [NodeID(0)] && links == run.snapshot(newest: 0).neighbors[7])
@@ -66,7 +67,7 @@ struct ProtocolStateTests {
         (scenario.workload.rate, scenario.workload.timeLimit) = (0, nil)
         var run = WatchedRun(scenario)
         for second: Int64 in 1...3 {
-            run.apply(LiveCommand.broadcast(at: NodeID(0)))
+            run.apply(ClusterCommand.broadcast(at: NodeID(0)))
             run.run(until: .zero + .seconds(2 * second))
         }
         let links = (0..<25).map { run.report(of: NodeID($0))?.links ?? [] }

@@ -90,13 +90,12 @@ struct SWIMNodeTests {
         #expect(run.failureRumor(about: nil, memory: .seconds(3)) == nil)
     }
 
-    @Test func `beliefs are events, which programs of released versions do not get`() throws {
+    @Test func `beliefs are events`() throws {
         var run = WatchedRun(try Self.quiet(nodeCount: 8))
         run.apply(.strike(.kill(.nodes(.nodes(NodeSet([NodeID(7)]))))))
         run.run(until: .zero + .seconds(30))
         let beliefs = run.journal.latest(10, of: [.learnings], about: NodeID(2)).map(\.event)
         #expect(beliefs == [.suspect, .dead].map { .believed(NodeID(2), $0, of: NodeID(7)) })
-        #expect(run.journal.newest(10, of: [.learnings]).isEmpty)
     }
 
     @Test func `a node that resumes refutes its death`() throws {

@@ -21,7 +21,7 @@ struct ControlledExperimentTests {
     ) {
         var history = RunHistory(scenario)
         history.advance(to: Self.start)
-        history.apply(LiveCommand.change(.overlay(.heap)))
+        history.apply(ClusterCommand.change(.topology(.heap)))
         history.advance(to: Self.start + .seconds(seconds))
         let change = SettingChange(from: scenario, at: Self.start, commands: 0..<1)
         return (history, ControlledExperiment(of: change, in: history))
@@ -35,7 +35,7 @@ struct ControlledExperimentTests {
         var run = WatchedRun(scenario)
         run.run(until: Self.start)
         let first = run.report.traffic.broadcastCount
-        if rewired { run.apply(LiveCommand.change(.overlay(.heap))) }
+        if rewired { run.apply(ClusterCommand.change(.topology(.heap))) }
         run.run(until: Self.start + .seconds(seconds))
 
         var histogram = LatencyHistogram()
@@ -112,7 +112,7 @@ struct ControlledExperimentTests {
         let full = experiment.result(for: history, countsMessages: true) { true }
         #expect(full.takesNoMoreValues && (2_000..<2_020).contains(full.values.count))
 
-        history.apply(LiveCommand.broadcast(at: NodeID(0)))
+        history.apply(ClusterCommand.broadcast(at: NodeID(0)))
         history.advance(to: history.run.now + .seconds(5))
         #expect(experiment.result(for: history, countsMessages: true) { false } == full)
     }

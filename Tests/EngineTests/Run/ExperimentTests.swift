@@ -5,7 +5,7 @@ import Testing
 struct ExperimentTests {
     @Test(.needsOptimizedEngine)
     func theGridOfTheChallengeCostsFiftySixMessagesPerBroadcast() throws {
-        let report = Experiment(Preset.maelstromGrid.scenario).run()
+        let report = Experiment(NamedScenario.maelstromGrid.scenario).run()
         #expect(report.traffic.messagesPerBroadcast == 56)
         // Eight hops of 99 ms or slightly more.
         let longest = try #require(report.propagation.latencies[1]).inMilliseconds
@@ -16,8 +16,8 @@ struct ExperimentTests {
         #expect(report.isValid)
     }
 
-    @Test(.needsOptimizedEngine, arguments: Preset.allCases)
-    func everyPresetSpreadsEverything(preset: Preset) {
+    @Test(.needsOptimizedEngine, arguments: NamedScenario.ofArticle)
+    func everyPresetSpreadsEverything(preset: NamedScenario) {
         let report = Experiment(preset.scenario).run()
         #expect(report.isValid)
         #expect(report.propagation.completeCount == report.traffic.broadcastCount)
@@ -33,7 +33,7 @@ struct ExperimentTests {
 
     @Test(.needsOptimizedEngine)
     func stableLatencyNeverExceedsTheTruth() throws {
-        for preset in Preset.allCases {
+        for preset in NamedScenario.ofArticle {
             let report = Experiment(preset.scenario).run()
             let stable = try #require(report.workload.stableLatencies.last)
             let truth = try #require(report.propagation.latencies[1])
@@ -42,7 +42,7 @@ struct ExperimentTests {
     }
 
     @Test func askingWhetherToGoOnDoesNotChangeTheRun() {
-        let scenario = Preset.blogFaultTolerant.scenario
+        let scenario = NamedScenario.blogFaultTolerant.scenario
         var simulator = Simulator(scenario, sink: NoTrace())
         while simulator.step() {}
         var progress: [RunProgress] = []
@@ -61,7 +61,7 @@ struct ExperimentTests {
 
     @Test(.needsOptimizedEngine)
     func aRunThatIsNotWantedAnyMoreReportsWhatItHas() throws {
-        let report = Experiment(Preset.maelstromGrid.scenario).run { $0.share < 0.5 }
+        let report = Experiment(NamedScenario.maelstromGrid.scenario).run { $0.share < 0.5 }
         #expect(report.isPartial)
         // The run has 20 s of operations and 10 s of recovery, so half of it is 15 s, with about 95
         // operations per second.
@@ -71,4 +71,10 @@ struct ExperimentTests {
         // incomplete.
         #expect(report.propagation.incomplete.count < 80)
     }
+}
+
+extension NamedScenario {
+    fileprivate static let ofArticle = [
+        maelstromGrid, blogFaultTolerant, blogHeap, blogHeapBatched,
+    ]
 }

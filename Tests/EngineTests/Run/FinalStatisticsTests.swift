@@ -6,7 +6,7 @@ import Testing
 struct FinalStatisticsTests {
     /// A scenario that loses values: a tenth of all messages is lost, and nothing is repaired.
     private static var lossy: Scenario {
-        var scenario = Preset.maelstromGrid.scenario
+        var scenario = NamedScenario.maelstromGrid.scenario
         scenario.topology = .tree4
         scenario.network.loss = 0.1
         return scenario
@@ -29,7 +29,7 @@ struct FinalStatisticsTests {
     /// A rounded median could seem to be below a limit that the exact one only reaches.
     @Test(.needsOptimizedEngine, arguments: 1...5 as ClosedRange<UInt64>)
     func theFinalMedianIsExactToTheMillisecond(seed: UInt64) {
-        var scenario = Preset.maelstromGrid.scenario
+        var scenario = NamedScenario.maelstromGrid.scenario
         scenario.topology = .heap
         scenario.seed = seed
         var run = WatchedRun(scenario)

@@ -71,8 +71,8 @@ import Testing
         let events: [(TraceEvent, Int64)] = [
             (.sent(call), 1_000), (.delivered(call), 1_010), (.sent(reply), 1_010),
         ]
-        recording.append(
-            events.map { Recording.Event($0, at: .zero + .milliseconds($1)) },
+        recording.add(
+            events.map { RecordedEvent($0, at: .zero + .milliseconds($1)) },
             until: .zero + .milliseconds(1_011))
         var history = RunHistory(recording)
         history.seek(to: .zero + .milliseconds(1_011))

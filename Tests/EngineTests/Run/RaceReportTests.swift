@@ -25,7 +25,7 @@ import Testing
         RunOutcome(seed: UInt64(index), digest: 0, isValid: runs.isValid) { figure in
             switch figure {
             case .messagesPerOperation: runs.messages[index]
-            case .propagation(share: 1): runs.latencies[index]
+            case .latency(1): runs.latencies[index]
             default: nil
             }
         }
@@ -35,7 +35,7 @@ import Testing
         let report = Self.report(
             Runs(messages: [10, 12, 14], latencies: [5, 5, 5]),
             Runs(messages: [7, 8, 12], latencies: [5, 5, 5]))
-        let comparison = report.comparison(of: .messagesPerOperation)
+        let comparison = report.comparison(by: .messagesPerOperation)
         #expect(comparison.a.mean == 12 && comparison.b.mean == 9)
         // The differences 3, 4 and 2 have the variance 1; 4.302653 is t at 97.5 % with 2 degrees.
         #expect(comparison.difference.mean == 3)
@@ -44,7 +44,7 @@ import Testing
         #expect(abs(interval.lowerBound - (3 - reach)) < 1e-5)
         #expect(abs(interval.upperBound - (3 + reach)) < 1e-5)
         #expect(comparison.lower == .b)
-        #expect(report.comparison(of: .propagation(share: 1)).lower == nil)
+        #expect(report.comparison(by: .latency(1)).lower == nil)
     }
 
     @Test func noiseThatBothShareIsNotInTheInterval() throws {
@@ -54,7 +54,7 @@ import Testing
         let comparison = Self.report(
             Runs(messages: a, latencies: jitter), Runs(messages: b, latencies: jitter)
         )
-        .comparison(of: .messagesPerOperation)
+        .comparison(by: .messagesPerOperation)
         let paired = try #require(comparison.difference.interval)
         // Two independent samples of 8: Student's t at 97.5 % with 14 degrees is 2.144787.
         let squares = [a, b].map { sample in
@@ -72,7 +72,7 @@ import Testing
             Runs(messages: [1, nil, 3], latencies: [1, 1, 1]),
             Runs(messages: [2, 50, nil], latencies: [1, 1, 1])
         )
-        .comparison(of: .messagesPerOperation)
+        .comparison(by: .messagesPerOperation)
         #expect(comparison.a == MeanEstimate(of: [1]))
         #expect(comparison.b == MeanEstimate(of: [2]))
         #expect(comparison.difference == MeanEstimate(of: [-1]))
@@ -83,8 +83,8 @@ import Testing
         let fast = Runs(messages: [9, 8, 9, 7], latencies: [4, 5, 4, 6])
         let slow = Runs(messages: [11, 12, 13, 11], latencies: [4, 6, 4, 5])
         let (there, back) = (Self.report(fast, slow), Self.report(slow, fast))
-        for figure in RunFigure.all {
-            let (one, other) = (there.comparison(of: figure), back.comparison(of: figure))
+        for figure in Metric.basicColumns {
+            let (one, other) = (there.comparison(by: figure), back.comparison(by: figure))
             #expect(one.a == other.b && one.b == other.a)
             #expect(one.difference.mean == other.difference.mean.map { -$0 })
             #expect(
@@ -131,6 +131,6 @@ import Testing
         let report = Self.report(
             Runs(messages: [], latencies: []), Runs(messages: [], latencies: []))
         #expect(report.verdict.winner == nil)
-        #expect(report.comparison(of: .messagesPerOperation).difference.count == 0)
+        #expect(report.comparison(by: .messagesPerOperation).difference.count == 0)
     }
 }

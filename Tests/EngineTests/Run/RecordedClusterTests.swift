@@ -24,8 +24,8 @@ struct RecordedClusterTests {
         var run = TracedRun(scenario)
         var recording = Recording(
             scenario: scenario, names: NodeNames(), hasTopology: true, hasValues: true)
-        while let entries = run.next() {
-            recording.append(entries.map { .init($0.event, at: $0.instant) }, until: run.now)
+        while let entries = run.nextPiece() {
+            recording.add(entries.map { .init($0.event, at: $0.instant) }, until: run.now)
         }
         recording.close()
         return recording
@@ -148,7 +148,7 @@ struct RecordedClusterTests {
         #expect(history.isLive && history.run.phase == .finished)
         #expect(history.run.now == Self.recording.end)
         // Both ends of the three faults.
-        #expect(history.marks.count { $0.event.kind == .faults } >= 6)
+        #expect(history.markedEvents.count { $0.event.kind == .faults } >= 6)
     }
 
     @Test func eventsThatComeLaterCanBeShownFromAnyMoment() {
@@ -157,11 +157,11 @@ struct RecordedClusterTests {
         var history = RunHistory(recording)
         let (node, value) = (NodeID(1), ValueID(0))
         let broadcast = ClientOperation(number: 0, node: node, action: .broadcast(value))
-        recording.append([.init(.invoked(broadcast), at: .zero)], until: .zero)
+        recording.add([.init(.invoked(broadcast), at: .zero)], until: .zero)
         for second in 1...5 {
             let instant = Instant.zero + .seconds(Int64(second))
             let event = TraceEvent.learned(second == 1 ? node : NodeID(second), value, from: nil)
-            recording.append([.init(event, at: instant)], until: instant)
+            recording.add([.init(event, at: instant)], until: instant)
             history.learn(of: recording)
             #expect(!history.isLive)
             history.seek(to: .zero + .seconds(1))
@@ -177,7 +177,7 @@ struct RecordedClusterTests {
         let (node, value) = (NodeID(2), ValueID(0))
         let broadcast = ClientOperation(number: 0, node: node, action: .broadcast(value))
         let read = ClientOperation(number: 1, node: node, action: .read)
-        recording.append(
+        recording.add(
             [
                 .init(.invoked(broadcast), at: .zero),
                 .init(.learned(node, value, from: nil), at: Instant.zero + .seconds(1)),
@@ -193,8 +193,8 @@ struct RecordedClusterTests {
 }
 
 struct UsedLinksTests {
-    private func links(_ pairs: [(Int, Int)], told: Overlay?) -> UsedLinks {
-        var links = UsedLinks(nodeCount: 9, overlay: told)
+    private func links(_ pairs: [(Int, Int)], told: ClusterTopology?) -> UsedLinks {
+        var links = UsedLinks(nodeCount: 9, topology: told)
         for (source, destination) in pairs {
             let message = Message(
                 number: 0, source: NodeID(source), destination: NodeID(destination),
@@ -207,16 +207,16 @@ struct UsedLinksTests {
     @Test func nodesThatObeyHaveTheLinksThatTheyWereTold() {
         // The second message is a reply.
         let shown = links([(0, 1), (1, 0), (4, 7)], told: .grid).linksToDraw(at: .zero)
-        #expect(shown.neighbors == Overlay.grid.neighbors(nodeCount: 9))
-        #expect(shown.observedOverlay == nil)
+        #expect(shown.neighbors == ClusterTopology.grid.neighbors(nodeCount: 9))
+        #expect(shown.observedTopology == nil)
     }
 
     @Test func aTopologyOfTheirOwnIsRecognizedOnceNoLinkIsNew() {
         let star = links((1...8).map { ($0, 0) }, told: .grid)
-        #expect(star.linksToDraw(at: .zero).observedOverlay == nil)
+        #expect(star.linksToDraw(at: .zero).observedTopology == nil)
         #expect(star.linksToDraw(at: .zero).neighbors[3] == [NodeID(0)])
-        #expect(star.linksToDraw(at: .zero + .seconds(1)).observedOverlay == .star)
+        #expect(star.linksToDraw(at: .zero + .seconds(1)).observedTopology == .star)
         let unknown = links([(0, 8), (1, 7)], told: nil).linksToDraw(at: .zero + .seconds(1))
-        #expect(unknown.observedOverlay == nil && unknown.neighbors[8] == [NodeID(0)])
+        #expect(unknown.observedTopology == nil && unknown.neighbors[8] == [NodeID(0)])
     }
 }

@@ -140,7 +140,7 @@ struct RunHistoryTests {
     @Test(.needsOptimizedEngine)
     func faultsAndChangesAreMarkedOnceAndForgottenWithTheirFuture() {
         func words(_ history: RunHistory) -> [String] {
-            history.marks.map { mark in
+            history.markedEvents.map { mark in
                 switch mark.event {
                 case .cut(let links) where !links.isEmpty:
                     "cut \(mark.instant.microseconds / 1_000)"
@@ -158,10 +158,10 @@ struct RunHistoryTests {
             "cut 1500", "heal 3000", "topology 7250", "kill 9000", "rate 12000", "restart 15000",
         ]
         #expect(words(history).filter { $0 != "other" } == all)
-        let count = history.marks.count
+        let count = history.markedEvents.count
         history.seek(to: .zero + .seconds(2))
         history.advance(to: .zero + .seconds(14))
-        #expect(history.marks.count == count)
+        #expect(history.markedEvents.count == count)
         history.seek(to: .zero + .seconds(8))
         history.apply(.change(.topology(.star)))
         #expect(words(history) == all.prefix(3) + ["topology 8000"])
@@ -245,7 +245,7 @@ struct RunHistoryTests {
         #expect(repeated.run.digest == history.run.digest)
         #expect(repeated.end == history.end && repeated.isLive)
         #expect(repeated.entries == history.entries)
-        #expect(repeated.marks == history.marks)
+        #expect(repeated.markedEvents == history.markedEvents)
         let other = RunHistory(
             Self.scenario(), repeating: history.entries.dropLast(), to: history.end)
         #expect(other.run.digest != history.run.digest)
@@ -285,7 +285,7 @@ struct RunHistoryTests {
             for _ in 0..<50 {
                 let reached = history.step(to: milestone, until: .distantFuture)
                 #expect(reached)
-                let last = history.run.journal.newest(1, of: [.messages]).last
+                let last = history.run.journal.latest(1, of: [.messages]).last
                 switch (milestone, last?.event) {
                 case (.delivery, .delivered), (.batch, .sent): break
                 default: Issue.record("\(String(describing: last)) at a step to \(milestone)")

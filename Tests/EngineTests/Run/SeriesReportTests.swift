@@ -23,10 +23,8 @@ struct SeriesReportTests {
         let reports = Self.reports(4)
         let series = SeriesReport(
             scenario: Self.scenario, requestedCount: 4, outcomes: reports.map(RunOutcome.init))
-        let means = series.means
-        #expect(means.map(\.figure) == RunFigure.all)
-        func mean(_ figure: RunFigure) throws -> Double {
-            try #require(means.first { $0.figure == figure }?.estimate.mean)
+        func mean(_ metric: Metric) throws -> Double {
+            try #require(series.outcomes.mean(of: metric).mean)
         }
         let perOperation = reports.map {
             Double($0.traffic.serverSendCount) / Double($0.traffic.operationCount)
@@ -35,9 +33,9 @@ struct SeriesReportTests {
         let bytes = reports.map { Double($0.traffic.sentBytes) / Double($0.traffic.operationCount) }
         #expect(abs(try mean(.bytesPerOperation) - bytes.reduce(0, +) / 4) < 1e-9)
         let incomplete = reports.map(\.propagation.incomplete.count).reduce(0, +)
-        #expect(try mean(.incompleteCount) == Double(incomplete) / 4)
+        #expect(try mean(.incomplete) == Double(incomplete) / 4)
         let slowest = reports.compactMap { $0.propagation.latencies[1]?.inMilliseconds }
-        #expect(abs(try mean(.propagation(share: 1)) - slowest.reduce(0, +) / 4) < 1e-9)
+        #expect(abs(try mean(.latency(1)) - slowest.reduce(0, +) / 4) < 1e-9)
         #expect(!series.isPartial)
     }
 
@@ -58,8 +56,8 @@ struct SeriesReportTests {
         quiet.workload.rate = 0
         let outcomes = [RunOutcome(Experiment(quiet).run())]
         let series = SeriesReport(scenario: quiet, requestedCount: 3, outcomes: outcomes)
-        let latency = try #require(series.means.first { $0.figure == .stable(share: 0.5) })
-        #expect(latency.estimate.count == 0 && latency.estimate.mean == nil)
+        let latency = series.outcomes.mean(of: .stableLatency(0.5))
+        #expect(latency.count == 0 && latency.mean == nil)
         #expect(series.isPartial)
     }
 }

@@ -10,8 +10,8 @@ import Testing
         RunOutcome(seed: seed, digest: 0, isValid: isValid) { figure in
             switch figure {
             case .messagesPerOperation: messages
-            case .stable(share: 1): latency
-            case .stable(share: 0.5): median ?? latency.map { $0 / 2 }
+            case .stableLatency(1): latency
+            case .stableLatency(0.5): median ?? latency.map { $0 / 2 }
             default: nil
             }
         }
@@ -61,7 +61,9 @@ import Testing
         }
         let valid = outcomes.indices.filter { outcomes[$0].isValid }
         func metrics(_ index: Int) -> [Double] {
-            [RunFigure.messagesPerOperation, .stable(share: 1)].compactMap { outcomes[index][$0] }
+            [Metric.messagesPerOperation, .stableLatency(1)].compactMap {
+                $0.value(in: outcomes[index])
+            }
         }
         let unbeaten = valid.filter { index in
             !valid.contains { other in
@@ -92,12 +94,12 @@ import Testing
             combination([]),
         ])
         let both = report.cheapest(within: ChallengeLimits.all)
-        #expect(both?.mean(of: .messagesPerOperation).mean == 18.5)
+        #expect(both?.outcomes.mean(of: .messagesPerOperation).mean == 18.5)
         #expect(both?.outcomes.map(\.seed) == [1, 2])
         #expect(both?.scenario.seed == 1)
         #expect(report.combinations[1].count(within: .challenge3d) == 1)
         let cheapest = report.cheapest(within: [.challenge3e])
-        #expect(cheapest?.mean(of: .messagesPerOperation).mean == 3)
+        #expect(cheapest?.outcomes.mean(of: .messagesPerOperation).mean == 3)
         #expect(Self.report([]).cheapest(within: []) == nil)
     }
 

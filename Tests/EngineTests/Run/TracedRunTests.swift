@@ -5,7 +5,7 @@ import Testing
 struct TracedRunTests {
     /// Returns a scenario with 2 s of operations and random faults of every kind.
     private static func faulty(_ delivery: NetworkModel.Delivery = .maelstrom) -> Scenario {
-        var scenario = Preset.blogHeapBatched.scenario
+        var scenario = NamedScenario.blogHeapBatched.scenario
         scenario.network.delivery = delivery
         scenario.network.latency.distribution = .exponential
         scenario.nemesis.families = Nemesis.Family.allCases
@@ -14,23 +14,24 @@ struct TracedRunTests {
         return scenario
     }
 
-    private static func pieces(of run: TracedRun) -> [[RecordedTrace.Entry]] {
+    private static func pieces(of run: TracedRun) -> [[TimedEvent]] {
         var run = run
-        var pieces: [[RecordedTrace.Entry]] = []
-        while let piece = run.next() { pieces.append(piece) }
+        var pieces: [[TimedEvent]] = []
+        while let piece = run.nextPiece() { pieces.append(piece) }
         return pieces
     }
 
     @Test(
         .needsOptimizedEngine,
         arguments: [
-            Preset.maelstromGrid.scenario, Preset.blogFaultTolerant.scenario, faulty(),
+            NamedScenario.maelstromGrid.scenario, NamedScenario.blogFaultTolerant.scenario,
+            faulty(),
             faulty(.ideal),
         ])
     func itIsTheRunThatAnExperimentMeasures(scenario: Scenario) {
         var run = TracedRun(scenario)
         var counts: [String: Int] = [:]
-        while let piece = run.next() {
+        while let piece = run.nextPiece() {
             for entry in piece {
                 switch entry.event {
                 case .sent: counts["sent", default: 0] += 1
@@ -64,14 +65,14 @@ struct TracedRunTests {
         var shares = [run.progress.share]
         var count = 0
         #expect(run.eventCount == 0)
-        while let piece = run.next() {
+        while let piece = run.nextPiece() {
             count += piece.count
             shares.append(run.progress.share)
             #expect(run.eventCount == count)
         }
         #expect(shares == shares.sorted())
         #expect(shares.first == 0 && shares.last == 1)
-        #expect(run.next() == nil)
+        #expect(run.nextPiece() == nil)
     }
 
     @Test(.needsOptimizedEngine)

@@ -55,8 +55,8 @@ struct WatchedRunTests {
         #expect(run.loads.dropFirst().allSatisfy { $0.messageCount < hub })
     }
 
-    @Test(arguments: Topology.allCases)
-    func aValueComesOverAsManyHopsAsItIsFarAway(topology: Topology) throws {
+    @Test(arguments: ClusterTopology.all)
+    func aValueComesOverAsManyHopsAsItIsFarAway(topology: ClusterTopology) throws {
         var run = WatchedRun(
             Self.scenario {
                 $0.topology = topology
@@ -110,9 +110,9 @@ struct WatchedRunTests {
         var run = WatchedRun(Self.scenario())
         run.apply(.strike(.kill(.nodes(.some(3)))))
         run.run(until: .zero + .seconds(9))
-        let faults = run.journal.newest(10, of: [.faults])
+        let faults = run.journal.latest(10, of: [.faults])
         #expect(faults.map(\.event) == [.nodes(NodeSet([NodeID(3)]), .killed)])
-        let messages = run.journal.newest(5_000, of: [.messages])
+        let messages = run.journal.latest(5_000, of: [.messages])
         #expect(messages.count == Journal.capacity)
         #expect(messages.map(\.number) == messages.map(\.number).sorted())
     }
@@ -120,12 +120,12 @@ struct WatchedRunTests {
     @Test func theJournalFindsWhatConcernsANode() {
         var run = WatchedRun(Self.scenario())
         run.run(until: .zero + .seconds(3))
-        let entries = run.journal.newest(40, of: Journal.Kind.allCases, about: NodeID(7))
+        let entries = run.journal.latest(40, of: Journal.Kind.allCases, about: NodeID(7))
         #expect(entries.count == 40)
         #expect(entries.allSatisfy { $0.event.concerns(NodeID(7)) })
-        let all = run.journal.newest(40, of: Journal.Kind.allCases)
+        let all = run.journal.latest(40, of: Journal.Kind.allCases)
         #expect(!all.allSatisfy { $0.event.concerns(NodeID(7)) })
-        let earlier = run.journal.newest(40, of: Journal.Kind.allCases, before: all[0].number)
+        let earlier = run.journal.latest(40, of: Journal.Kind.allCases, before: all[0].number)
         #expect(earlier.last?.number == all[0].number - 1)
         // There are no gaps, because every event belongs to one of the kinds.
         #expect(zip(all, all.dropFirst()).allSatisfy { $1.number == $0.number + 1 })

@@ -9,7 +9,7 @@ extension Scenario {
     static func faulty(
         nodeCount: Int, _ delivery: NetworkModel.Delivery, seed: UInt64
     ) -> Scenario {
-        var scenario = Preset.blogHeapBatched.scenario
+        var scenario = NamedScenario.blogHeapBatched.scenario
         scenario.nodeCount = nodeCount
         scenario.seed = seed
         scenario.network.delivery = delivery

@@ -6,7 +6,7 @@ import Testing
 /// due.
 struct MaelstromDeliveryTests {
     private func simulator(
-        nodeCount: Int, topology: Topology, _ latency: LatencyModel
+        nodeCount: Int, topology: ClusterTopology, _ latency: LatencyModel
     ) -> Simulator<RecordedTrace> {
         var scenario = Scenario.idle
         scenario.nodeCount = nodeCount

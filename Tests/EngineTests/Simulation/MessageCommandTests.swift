@@ -8,7 +8,7 @@ struct MessageCommandTests {
     /// Returns a run in which `n0` has just broadcast a value on a line of four nodes.
     private func line(_ delivery: NetworkModel.Delivery = .ideal) -> WatchedRun {
         var scenario = Scenario.idle
-        (scenario.nodeCount, scenario.overlay) = (4, .line)
+        (scenario.nodeCount, scenario.topology) = (4, .line)
         scenario.network.latency.meanMilliseconds = 100
         scenario.network.delivery = delivery
         scenario.broadcastProtocol = .flood()
@@ -67,13 +67,13 @@ struct MessageCommandTests {
 
     @Test func `A message waits for a paused node, and can be dropped there`() {
         var run = line()
-        run.apply(LiveCommand.strike(.pause(.nodes(.nodes(NodeSet([NodeID(1)]))))))
+        run.apply(ClusterCommand.strike(.pause(.nodes(.nodes(NodeSet([NodeID(1)]))))))
         run.run(until: at(400))
         #expect(run.message(number: 0)?.waitingSince == at(100))
         var dropped = run
         dropped.apply(.message(MessageCommand(.drop, .number(0))))
-        dropped.apply(LiveCommand.resume(NodeID(1)))
-        run.apply(LiveCommand.resume(NodeID(1)))
+        dropped.apply(ClusterCommand.resume(NodeID(1)))
+        run.apply(ClusterCommand.resume(NodeID(1)))
         #expect(holderCount(dropped) == 1 && holderCount(run) == 2)
         #expect(run.message(number: 0)?.endedAt == at(400))
     }
@@ -94,7 +94,7 @@ struct MessageCommandTests {
             fast.run(until: instant)
             let effects: [MessageCommand.Effect] = [.drop, .duplicate, .delay(.milliseconds(30))]
             let number = max(0, watched.messageCount - 12 + random.integer(below: 16))
-            let command = LiveCommand.message(MessageCommand(effects[step % 3], .number(number)))
+            let command = ClusterCommand.message(MessageCommand(effects[step % 3], .number(number)))
             watched.apply(command)
             fast.apply(command)
             // The log and the queues agree on what is in flight.

@@ -105,7 +105,7 @@ struct NemesisTests {
     }
 
     @Test func partitionsComeAndGoByThemselvesAsTheyAlwaysDid() {
-        var scenario = Preset.blogFaultTolerant.scenario
+        var scenario = NamedScenario.blogFaultTolerant.scenario
         scenario.nemesis.interval = .seconds(2)
         scenario.seed = 7
         var simulator = Simulator(scenario, sink: RecordedTrace())

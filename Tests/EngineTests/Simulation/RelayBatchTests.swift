@@ -6,7 +6,7 @@ import Testing
 /// Values that spread in relay batches, compared with the same run message by message.
 struct RelayBatchTests {
     private static func flood(
-        _ topology: Topology, nodeCount: Int, _ adapt: (inout Scenario) -> Void = { _ in }
+        _ topology: ClusterTopology, nodeCount: Int, _ adapt: (inout Scenario) -> Void = { _ in }
     ) -> Scenario {
         var scenario = Scenario()
         scenario.nodeCount = nodeCount

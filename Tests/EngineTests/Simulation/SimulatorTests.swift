@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 struct SimulatorTests {
-    private func trace(_ scenario: Scenario) -> [RecordedTrace.Entry] {
+    private func trace(_ scenario: Scenario) -> [TimedEvent] {
         var simulator = Simulator(scenario, sink: RecordedTrace())
         simulator.runToEnd()
         return simulator.sink.entries
@@ -45,7 +45,7 @@ struct SimulatorTests {
     }
 
     @Test func theNemesisCutsAtOnceAndHealsInTurnAndAtTheEnd() {
-        var scenario = Preset.blogFaultTolerant.scenario
+        var scenario = NamedScenario.blogFaultTolerant.scenario
         scenario.nemesis.interval = .seconds(2)
         var isCut = false
         var starts: [Instant] = []
@@ -101,7 +101,7 @@ struct SimulatorTests {
     }
 
     @Test func everyMessageSentIsDeliveredDroppedOrUnderWay() {
-        var scenario = Preset.blogHeapBatched.scenario
+        var scenario = NamedScenario.blogHeapBatched.scenario
         scenario.network.loss = 0.02
         scenario.network.latency.distribution = .exponential
         scenario.nemesis.families = [.partition]

@@ -25,8 +25,10 @@ struct ValuePacerTests {
 
     @Test(
         .needsOptimizedEngine, arguments: [NetworkModel.Delivery.ideal, .maelstrom],
-        Topology.allCases)
-    func aValueComesWhenTheLastOneHasRested(delivery: NetworkModel.Delivery, topology: Topology) {
+        ClusterTopology.all)
+    func aValueComesWhenTheLastOneHasRested(
+        delivery: NetworkModel.Delivery, topology: ClusterTopology
+    ) {
         let scenario = Self.scenario {
             $0.network.delivery = delivery
             $0.topology = topology
@@ -141,8 +143,10 @@ struct ValuePacerTests {
 
 struct ValueCostTests {
     /// A flood over a grid takes two messages for each of 40 links, but none back to the sender.
-    @Test(.needsOptimizedEngine, arguments: [(Topology.grid, 56.0), (.tree4, 24), (.total, 576)])
-    func aFloodCostsWhatItsLinksSay(topology: Topology, count: Double) {
+    @Test(
+        .needsOptimizedEngine,
+        arguments: [(ClusterTopology.grid, 56.0), (.tree4, 24), (.total, 576)])
+    func aFloodCostsWhatItsLinksSay(topology: ClusterTopology, count: Double) {
         var scenario = Scenario()
         scenario.topology = topology
         var run = WatchedRun(scenario)
@@ -186,7 +190,7 @@ struct ValueCostTests {
         var scenario = Scenario()
         scenario.workload.rate = 10
         scenario.broadcastProtocol = BroadcastProtocol(
-            dissemination: .none, antiEntropy: .push(every: .seconds(1), fanout: 2, relays: true))
+            .antiEntropyOnly, antiEntropy: .push(every: .seconds(1), fanout: 2, relays: true))
         var run = WatchedRun(scenario)
         run.run(until: .zero + .seconds(20))
         // 50 messages a second, for about 5 values.

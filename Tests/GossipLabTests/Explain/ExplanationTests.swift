@@ -180,7 +180,7 @@ import Text
 
     @Test func nodesThatLackTheValueForOneReasonShareALine() throws {
         var scenario = scenario
-        scenario.broadcastProtocol.dissemination = .none
+        scenario.broadcastProtocol.rule = .antiEntropyOnly
         let facts = try Self.facts(scenario)
         #expect(facts.contains("each nothing that carried it was sent there"))
         #expect(facts.count { $0.contains("nothing that carried it was sent there") } == 1)

@@ -92,12 +92,12 @@ struct HopPartsTests {
         var network = scenario.network
         network.nodeBandwidth = 150_000
         var journeys = (0..<20).map { ValueJourney(of: ValueID($0), in: scenario) }
-        func fold(_ event: RunEvent, at instant: Instant) {
+        func fold(_ event: TraceEvent, at instant: Instant) {
             for index in journeys.indices { journeys[index].fold(event, at: instant) }
         }
         var cluster = SimulatedCluster(scenario, isTraceMeasured: false)
         cluster.run(until: .zero + .seconds(1), fold)
-        cluster.apply(LiveCommand.change(.network(network)))
+        cluster.apply(ClusterCommand.change(.network(network)))
         cluster.run(until: .zero + .seconds(5), fold)
         let learnings = journeys.flatMap(\.learnings).filter { $0.carrier != nil }
         #expect(learnings.count > 50)

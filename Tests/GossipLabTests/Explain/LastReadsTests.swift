@@ -12,7 +12,7 @@ import Workloads
     /// are read last at 100 ms. n1 shows nothing, and gets the value at `arrival`, in a message
     /// that was sent at `sending`. `laterRead` is the end of one more read at n1.
     private func facts(
-        arrival: Int64, sending: Int64? = nil, laterRead: ((ClientOperation) -> RunEvent)? = nil
+        arrival: Int64, sending: Int64? = nil, laterRead: ((ClientOperation) -> TraceEvent)? = nil
     ) -> [String] {
         let sending = sending ?? arrival
         let plan = TestPlan(
@@ -21,7 +21,7 @@ import Workloads
         let value = ValueID(0)
         var journey = ValueJourney(of: value, nodeCount: 2)
         var reads = LastReads(of: value, nodeCount: 2)
-        func record(_ event: RunEvent, at milliseconds: Int64, _ reply: JSONObject? = nil) {
+        func record(_ event: TraceEvent, at milliseconds: Int64, _ reply: JSONObject? = nil) {
             let entry = TimedEvent(
                 instant: Instant(microseconds: milliseconds * 1_000), event: event)
             journey.fold(event, at: entry.instant)
@@ -82,7 +82,7 @@ import Workloads
     }
 
     @Test func aNodeThatHangsIsNotLate() {
-        let facts = facts(arrival: 500, laterRead: RunEvent.timedOut)
+        let facts = facts(arrival: 500, laterRead: TraceEvent.timedOut)
         #expect(facts.count == 2)
         #expect(facts[0] == "not read     n1 answered no read after 0.2 s, and value 0 came later")
     }

@@ -12,7 +12,7 @@ import Testing
 
     /// Contenders with another protocol, topology, latency or loss than the default.
     static let rivals: [Scenario] = {
-        var heap = Preset.blogHeapBatched.scenario
+        var heap = NamedScenario.blogHeapBatched.scenario
         heap.broadcastProtocol.antiEntropy?.clock = .poisson
         var total = Scenario()
         total.topology = .total

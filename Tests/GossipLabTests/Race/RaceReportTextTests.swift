@@ -90,7 +90,7 @@ import Testing
         ) { metric in
             switch metric {
             case .messagesPerOperation: example.messages[side][index]
-            case .stable, .propagation:
+            case _ where metric.unit == .milliseconds:
                 example.latencies[side].isEmpty ? nil : example.latencies[side][index]
             default: nil
             }

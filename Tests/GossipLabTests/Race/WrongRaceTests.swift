@@ -51,7 +51,7 @@ import Testing
         (["grid", "heap", "--topology", "ring"], ["'--topology' is for both", "leave it out"]),
         (["--loss 0.1", "--loss=0.2 --rate 50", "--loss=0.3"], ["'--loss' is for both"]),
         (["grid", "heap", "--seed", "18446744073709551615"], ["'--runs 20'", "at most"]),
-        (["grid", "heap", "--seeds", "0"], ["--seeds", "from 1 to 100000"]),
+        (["grid", "heap", "--runs", "0"], ["--runs", "from 1 to 100000"]),
         (["grid", "heap", "--format", "csv"], ["--format", "json"]),
     ]
 

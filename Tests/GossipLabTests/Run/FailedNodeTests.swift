@@ -116,21 +116,4 @@ import Testing
         let text = unwrapped(Explanation(scenario: scenario, journey: journey).text)
         #expect(text.contains("all by push-sum") && !text.contains("anti-entropy"), "\(text)")
     }
-
-    // MARK: Version 0.7.0
-
-    @Test func `a stored run without the member repeats its digest`() throws {
-        let current = try scenario(
-            "--topology 3D --node-count 27 --time-limit 50", fault: "kill n0-n8 at 0s")
-        #expect(try Scenario(current.json) == current)
-        guard case .object(var members) = current.json else {
-            Issue.record("a scenario must be an object")
-            return
-        }
-        members["legacy-convergence"] = .none
-        let stored = try Scenario(storedIn: ["version": "0.7.0", "scenario": .object(members)])
-        #expect(stored.workload.hasLegacyConvergence)
-        #expect(try Scenario(stored.json) == stored)
-        #expect(Experiment(stored).run().digest == 0xf38f_b726_7966_0c3c)
-    }
 }

@@ -10,7 +10,7 @@ import Text
 
 @Suite struct RunReportTests {
     @Test func theJSONHasMaelstromsNamesAndTheReportsMetrics() throws {
-        let report = Experiment(Preset.maelstromGrid.scenario).run()
+        let report = Experiment(NamedScenario.maelstromGrid.scenario).run()
         let json = try Self.parse(report)
         #expect(
             Set(json.keys).subtracting(["engine"]) == [
@@ -77,7 +77,7 @@ import Text
     }
 
     @Test func theTextTellsMessagesLatenciesAndVerdict() {
-        let text = Experiment(Preset.maelstromGrid.scenario).run().text
+        let text = Experiment(NamedScenario.maelstromGrid.scenario).run().text
         #expect(text.contains("56.00 per broadcast"))
         #expect(text.contains("payload      1.00 values and 68.1 bytes per message, "))
         #expect(text.contains(/max (79[2-9]|8[01][0-9]) ms/))
@@ -114,7 +114,7 @@ import Text
     }
 
     @Test func emptyBatchesAreCountedPerSecondOfTheNodesLife() {
-        var scenario = Preset.blogHeapBatched.scenario
+        var scenario = NamedScenario.blogHeapBatched.scenario
         // On Maelstrom's network, the run would end with the slowest final read, in the middle of
         // an interval.
         scenario.network.delivery = .ideal
@@ -130,7 +130,7 @@ import Text
     }
 
     @Test func aRunThatIsNotValidPassesNoChallenge() {
-        var scenario = Preset.maelstromGrid.scenario
+        var scenario = NamedScenario.maelstromGrid.scenario
         scenario.topology = .tree4
         #expect(Experiment(scenario).run().text.contains("challenge 3e passed"))
         scenario.faults = [
@@ -166,14 +166,14 @@ import Text
     }
 
     /// Returns the scenario of `preset` with only 2 s of operations.
-    private static func short(_ preset: Preset) -> Scenario {
+    private static func short(_ preset: NamedScenario) -> Scenario {
         var scenario = preset.scenario
         scenario.workload.timeLimit = .seconds(2)
         return scenario
     }
 
     @Test func aPartialReportSaysSoAndJudgesNothing() throws {
-        let report = Experiment(Preset.maelstromGrid.scenario).run { $0.share < 0.5 }
+        let report = Experiment(NamedScenario.maelstromGrid.scenario).run { $0.share < 0.5 }
         let json = try Self.parse(report)
         #expect(json["partial"] as? Bool == true)
         #expect(json["valid?"] as? String == "unknown")

@@ -9,10 +9,10 @@ import Testing
     @Test func theSummarySaysHowValuesSpread() {
         #expect(Scenario().summary.contains(", flood, no anti-entropy, "))
         let words: [(BroadcastProtocol, String)] = [
-            (BroadcastProtocol(dissemination: .none), "no dissemination, no anti-entropy"),
+            (BroadcastProtocol(.antiEntropyOnly), "no dissemination, no anti-entropy"),
             (
                 BroadcastProtocol(
-                    dissemination: .infectAndDie(fanout: 3),
+                    .infectAndDie(fanout: 3),
                     batching: .every(.milliseconds(50), sendsEmpty: true)),
                 "fan-out 3, batches every 50 ms, empty ones too, no anti-entropy"
             ),

@@ -8,7 +8,7 @@ import Testing
 @Suite struct SweepCommandTests {
     @Test func optionsOfAScenarioAreListsBesideTheSweepsOwn() throws {
         let command = try GossipLab.parseAsRoot([
-            "sweep", "--topology", "grid,heap", "--seeds", "3", "--no-gossip-relay",
+            "sweep", "--topology", "grid,heap", "--runs", "3", "--no-gossip-relay",
             "--gossip-relay", "--output", "a.csv", "--gossip-mode", "push", "--parallel", "2",
             "--loss=0,0.1",
         ])
@@ -29,7 +29,7 @@ import Testing
             (["--output", "runs.json"], ["--output runs.json", ".ndjson", ".csv"]),
             (["--output", "ndjson"], ["--output ndjson", ".ndjson", ".csv"]),
             (["--parallel", "0"], ["--parallel", "1 to 1024"]),
-            (["--seeds", "0"], ["--seeds", "1 to 100000"]),
+            (["--runs", "0"], ["--runs", "1 to 100000"]),
             (["--format", "json"], ["--format", "ndjson"]),
             (["--format", "ndjson", "--output", "a.csv"], ["--format ndjson", "--output a.csv"]),
             (["--list-jobs", "--svg", "a.svg"], ["--list-jobs", "--svg"]),

@@ -178,9 +178,9 @@ import Testing
             + "\(report.digest.digestText),false,"
         #expect(report.row.hasPrefix(start))
         let outcome = RunOutcome(report)
-        let metrics = cells.dropLast(67).suffix(RunFigure.all.count + 1).map { Double($0) }
-        #expect(metrics.dropLast() == RunFigure.all.map { outcome[$0] })
-        let deliveries = cells.dropLast(29).suffix(7).map { Double($0) }
+        let metrics = cells.dropLast(63).suffix(Metric.basicColumns.count + 1).map { Double($0) }
+        #expect(metrics.dropLast() == Metric.basicColumns.map { $0.value(in: outcome) })
+        let deliveries = cells.dropLast(27).suffix(7).map { Double($0) }
         #expect(deliveries == Metric.deliveryColumns.map { $0.value(in: report) })
         #expect(metrics.last == Double(EngineVersion.current.number))
         let header = """
@@ -196,16 +196,16 @@ import Testing
             workload.stable-latencies.1,workload.lost-count,propagation.incomplete-count,engine,\
             value-size,round-trip,bandwidth,link-bandwidth,retransmit-mult,graft-after,durable,\
             tcp,rest,probe-interval,probe-timeout,suspicion-mult,indirect-checks,lifeguard,stall,\
-            probes,legacy-memberlist,rejoin-interval,dead-gossip-time,propagation.reached-share,\
+            probes,rejoin-interval,dead-gossip-time,propagation.reached-share,\
             propagation.rounds,until-converged,round-interval,rumor-counter,gossip-peers,\
-            strict-rounds,topology-format,link-latency,protocol,set,legacy-convergence,\
+            strict-rounds,topology-format,link-latency,protocol,set,\
             propagation.delivery-latencies.mean,propagation.delivery-latencies.0,\
             propagation.delivery-latencies.0.5,propagation.delivery-latencies.0.95,\
             propagation.delivery-latencies.0.99,propagation.delivery-latencies.1,\
             propagation.duplicates-per-node,value-interval,warm-up,d,d-low,d-high,d-out,\
             heartbeat-interval,prune-backoff,d-lazy,gossip-factor,mcache-len,mcache-gossip,\
             idontwant,idontwant-threshold,validation,flood-publish,flood-publish-limit,\
-            silent-nodes,retry-interval,batch-clock,legacy-restarts,legacy-copying,\
+            silent-nodes,retry-interval,batch-clock,\
             propagation.until-90-percent-of-nodes.time,\
             propagation.until-90-percent-of-nodes.rounds,\
             propagation.until-90-percent-of-nodes.messages,\

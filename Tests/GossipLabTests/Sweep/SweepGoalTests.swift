@@ -16,7 +16,7 @@ struct SweepGoalTests {
         try sweep.runMissing(while: { _ in true }, keep: { _, _ in })
         return plan.combinations.map { combination in
             let outcomes = zip(sweep.runs, sweep.outcomes)
-                .filter { $0.0.overlay == combination.overlay }.compactMap(\.1)
+                .filter { $0.0.topology == combination.topology }.compactMap(\.1)
             return goals.allSatisfy { $0.limitRatio(in: outcomes) <= 1 }
         }
     }

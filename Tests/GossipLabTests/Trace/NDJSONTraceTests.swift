@@ -15,7 +15,7 @@ import Testing
 
     private static func sent(
         _ kind: Message.Kind, _ payload: Message.Payload
-    ) -> RunEvent {
+    ) -> TraceEvent {
         .sent(message(Message.Content(kind: kind, payload: payload)))
     }
 
@@ -26,10 +26,10 @@ import Testing
     private static let ends = #""message":12,"from":"n3","to":"n1""#
     private static let reference = ends + #","sent-at-us":312000"#
 
-    private static let cases: [(event: RunEvent, members: String)] =
+    private static let cases: [(event: TraceEvent, members: String)] =
         messageCases + operationCases + faultCases
 
-    private static let messageCases: [(event: RunEvent, members: String)] = [
+    private static let messageCases: [(event: TraceEvent, members: String)] = [
         (
             sent(.dissemination, .one(ValueID(17))),
             #""event":"sent",\#(ends),"kind":"dissemination","values":[17]"#
@@ -69,7 +69,7 @@ import Testing
         number: 8, node: NodeID(4), action: .broadcast(ValueID(17)))
     private static let read = ClientOperation(number: 9, node: NodeID(0), action: .read)
 
-    private static let operationCases: [(event: RunEvent, members: String)] = [
+    private static let operationCases: [(event: TraceEvent, members: String)] = [
         (
             .invoked(broadcast),
             #""event":"invoked","operation":8,"node":"n4","action":"broadcast","value":17"#
@@ -87,7 +87,7 @@ import Testing
             #""event":"changed","settings":{"topology":"heap"}"#
         ),
         (
-            .changed(.broadcastProtocol(Preset.blogHeapBatched.scenario.broadcastProtocol)),
+            .changed(.broadcastProtocol(NamedScenario.blogHeapBatched.scenario.broadcastProtocol)),
             #""event":"changed","settings":{"dissemination":"flood","#
                 + #""dissemination-fanout":null,"batch-interval":"50ms","send-empty-batches":true,"#
                 + #""gossip-mode":"push","gossip-interval":"5s","gossip-fanout":5,"#
@@ -99,13 +99,13 @@ import Testing
             #""event":"changed","settings":{"latency":100,"latency-dist":"constant","loss":0}"#
         ),
         (
-            .changed(.nemesis(Preset.blogFaultTolerant.scenario.nemesis)),
+            .changed(.nemesis(NamedScenario.blogFaultTolerant.scenario.nemesis)),
             #""event":"changed","settings":{"nemesis":"partition","nemesis-interval":10}"#
         ),
         (.entered(.recovering), #""event":"entered","phase":"recovering""#),
     ]
 
-    private static let faultCases: [(event: RunEvent, members: String)] = [
+    private static let faultCases: [(event: TraceEvent, members: String)] = [
         (
             .believed(NodeID(3), .suspect, of: NodeID(7)),
             #""event":"believed","node":"n3","claim":"suspect","about":"n7""#
@@ -152,7 +152,7 @@ import Testing
     }
 
     @Test func theHeadHasTheScenarioAndTheEndHasTheDigest() throws {
-        let scenario = Preset.blogFaultTolerant.scenario
+        let scenario = NamedScenario.blogFaultTolerant.scenario
         var run = TracedRun(scenario)
         var count = 0
         while let piece = run.nextPiece() { count += piece.count }

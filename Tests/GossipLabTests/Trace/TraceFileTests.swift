@@ -60,10 +60,7 @@ import Testing
         let (verified, entries) = try Self.verify(Self.lines(scenario).joined())
         var simulator = Simulator(scenario, sink: RecordedTrace())
         simulator.runToEnd()
-        let simulated = simulator.sink.entries.map {
-            TimedEvent(instant: $0.instant, event: RunEvent($0.event))
-        }
-        #expect(entries == simulated)
+        #expect(entries == simulator.sink.entries)
         #expect(verified?.eventCount == entries.count)
         #expect(verified?.digest == Experiment(scenario).run().digest)
     }

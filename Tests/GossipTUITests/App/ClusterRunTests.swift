@@ -8,7 +8,7 @@ import Testing
 
 struct ClusterRunTests {
     private func snapshot(
-        _ scenario: Scenario, at milliseconds: Int64, _ commands: [LiveCommand] = []
+        _ scenario: Scenario, at milliseconds: Int64, _ commands: [ClusterCommand] = []
     ) -> ClusterSnapshot {
         var run = ClusterRun(scenario)
         for command in commands { run.apply(command) }
@@ -25,10 +25,10 @@ struct ClusterRunTests {
 
     @Test(.needsOptimizedEngine)
     func aScenarioWithAnEndStartsAsItDoesWithoutAScreen() {
-        let preset = snapshot(Preset.maelstromGrid.scenario, at: 0)
+        let preset = snapshot(NamedScenario.maelstromGrid.scenario, at: 0)
         #expect(preset.valueCount == 0)
-        let end = snapshot(Preset.maelstromGrid.scenario, at: 60_000)
-        let report = Experiment(Preset.maelstromGrid.scenario).run()
+        let end = snapshot(NamedScenario.maelstromGrid.scenario, at: 60_000)
+        let report = Experiment(NamedScenario.maelstromGrid.scenario).run()
         #expect(end.phase == .finished)
         #expect(end.statistics.traffic == report.traffic)
         #expect(end.statistics.propagation.maximum == report.propagation.latencies[1])
@@ -66,7 +66,7 @@ struct ClusterRunTests {
         scenario.broadcastProtocol.antiEntropy = nil
         scenario.workload.rate = 100
         var run = ClusterRun(scenario)
-        for topology in [Topology.total, .star, .tree3] {
+        for topology in [ClusterTopology.total, .star, .tree3] {
             run.apply(.change(.topology(topology)))
             run.advance(by: .milliseconds(900))
         }

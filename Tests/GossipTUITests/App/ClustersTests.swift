@@ -8,9 +8,9 @@ import Testing
 @Suite struct ClustersTests {
     /// Returns a race with 2 s of operations, and with these recovery times in seconds.
     private func race(recovery first: Int64, _ second: Int64) -> Clusters {
-        func scenario(_ topology: Overlay, _ recovery: Int64) -> Scenario {
+        func scenario(_ topology: ClusterTopology, _ recovery: Int64) -> Scenario {
             var scenario = Scenario()
-            scenario.overlay = topology
+            scenario.topology = topology
             scenario.workload.timeLimit = .seconds(2)
             scenario.recovery = .seconds(recovery)
             return scenario

@@ -43,7 +43,7 @@ import Testing
             player.play(for: 50)
 
             let layout = ScreenLayout(player.state)
-            #expect(player.clusters.first.scenario.overlay == combination.scenario.overlay)
+            #expect(player.clusters.first.scenario.topology == combination.scenario.topology)
             #expect(
                 layout.hasFrame(for: .cluster) && layout.hasFrame(for: .tradeOff),
                 "\(combination.name)")

@@ -62,7 +62,7 @@ import Testing
         }
     }
 
-    private func typed(_ line: String, over scenario: Scenario) throws -> [LiveCommand] {
+    private func typed(_ line: String, over scenario: Scenario) throws -> [ClusterCommand] {
         switch try TypedCommand.action(in: line, over: scenario) {
         case .cluster(.commands(let commands))?: commands
         case .cluster(.broadcast(at: let node?))?: [.broadcast(at: node)]
@@ -89,7 +89,7 @@ import Testing
         let command = try #require(scene.cues.first, comment).command
         #expect(scene.cues == [Chapter.Cue(time: .seconds(2), command: command)], comment)
         let written = command.line(over: scenario)
-        #expect(try LiveCommand(line: written, over: scenario) == command, comment)
+        #expect(try ClusterCommand(line: written, over: scenario) == command, comment)
         let positions = scenario.disambiguatingNodeNames(line.plain)
         #expect(written == positions, comment)
 
@@ -98,7 +98,7 @@ import Testing
 
         let entry = try Session(commandText: timed, in: scenario).entries.last
         #expect(
-            entry?.liveCommand == command && entry?.moment.instant == .zero + .seconds(2), comment)
+            entry?.command == command && entry?.moment.instant == .zero + .seconds(2), comment)
 
         let fault = try? FaultStatement(timed, nodes: NodeResolver(scenario)).meaning
         switch (command, fault) {

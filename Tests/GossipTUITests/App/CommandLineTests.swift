@@ -102,7 +102,7 @@ import Testing
     }
 
     @Test func whatComesNextIsShown() {
-        #expect(line("topology ").candidates == Overlay.choices)
+        #expect(line("topology ").candidates == ClusterTopology.choices)
         #expect(line("topology ").example == nil)
         #expect(line("batch-interval ").example == "50ms, 0ms for at once")
         #expect(line("batch-interval 5").example == nil)

@@ -119,9 +119,9 @@ private struct ScreenReading {
 
         // A random graph may leave a node out. Nothing else may make a value miss it.
         if headings.joined().contains("missing") {
-            let overlays = replay.settings.suffix(2).map(\.scenario.overlay)
+            let topologies = replay.settings.suffix(2).map(\.scenario.topology)
             let nodeCount = replay.run.scenario.nodeCount
-            #expect(overlays.contains { $0.diameter(nodeCount: nodeCount) == nil }, note)
+            #expect(topologies.contains { $0.diameter(nodeCount: nodeCount) == nil }, note)
             #expect(!isAboutLatency || title.contains("miss"), note)
             return checkTitle()
         }
@@ -215,7 +215,7 @@ extension Scenario {
 
     /// Returns the hops from `origin` to the farthest node.
     fileprivate func hops(from origin: NodeID) -> Int {
-        let neighbors = overlay.neighbors(nodeCount: nodeCount)
+        let neighbors = topology.neighbors(nodeCount: nodeCount)
         var reached: Set = [origin]
         var count = 0
         while reached.count < nodeCount, count < nodeCount {

@@ -162,7 +162,7 @@ struct ControlRunTests {
 
     @Test(.needsOptimizedEngine)
     func `The sides of a challenge end with the figures of their verdicts`() throws {
-        var player = Player(Preset.maelstromGrid.scenario)
+        var player = Player(NamedScenario.maelstromGrid.scenario)
         player.press("t")
         player.play(for: 60_000)
         // The origins are those of the heap's run, so the grid's own 442 and 802 ms are only near.

@@ -53,13 +53,13 @@ struct DashboardStateTests {
         var scenario = Scenario.dashboardBase
         scenario.nodeCount = 2_001
         var state = state(scenario)
-        var seen: [Overlay] = []
-        for _ in Overlay.all {
+        var seen: [ClusterTopology] = []
+        for _ in ClusterTopology.all {
             guard case .commands(let commands) = state.perform(.cluster(.nextTopology)),
                 case .change(let change)? = commands.first
             else { break }
             change.apply(to: &state.run.cluster.snapshot.scenario)
-            seen.append(state.run.cluster.snapshot.scenario.overlay)
+            seen.append(state.run.cluster.snapshot.scenario.topology)
         }
         #expect(seen.contains(.heap) && !seen.contains(.total))
     }
@@ -75,20 +75,20 @@ struct DashboardStateTests {
         var state = state()
         #expect(state.perform(.cluster(.nextTopology)) == .commands([.change(.topology(.heap))]))
         #expect(state.notice.text == "topology heap")
-        state.run.cluster.snapshot.scenario.broadcastProtocol.dissemination = .infectAndDie(
+        state.run.cluster.snapshot.scenario.broadcastProtocol.rule = .infectAndDie(
             fanout: 3)
         #expect(state.perform(.cluster(.nextTopology)) != nil)
         #expect(state.notice.text?.hasSuffix(": the nodes do not use its links") == true)
         var last = state.run.cluster.snapshot.scenario
-        last.overlay = Scenario.topologyOrder[Scenario.topologyOrder.count - 1]
+        last.topology = Scenario.topologyOrder[Scenario.topologyOrder.count - 1]
         #expect(
             state.perform(.cluster(.previousTopology))
-                == .commands([.change(.overlay(last.overlay))]))
+                == .commands([.change(.topology(last.topology))]))
     }
 
     @Test func whereNoValuesAreSentThereAreNoBatches() {
         var snapshot = Scene.quiet()
-        snapshot.scenario.broadcastProtocol.dissemination = .none
+        snapshot.scenario.broadcastProtocol.rule = .antiEntropyOnly
         var state = Scene.state(snapshot, columns: 120, rows: 40)
         #expect(state.perform(.cluster(.cycleBatchInterval)) == nil)
         #expect(state.notice.text == "batches have no effect: no dissemination")
@@ -117,7 +117,7 @@ struct DashboardStateTests {
     }
 
     @Test func emptyBatchesStayAsTheScenarioHadThem() {
-        var state = state(Preset.blogHeapBatched.scenario)
+        var state = state(NamedScenario.blogHeapBatched.scenario)
         guard case .commands(let commands) = state.perform(.cluster(.cycleBatchInterval)),
             case .change(.broadcastProtocol(let changed))? = commands.first
         else {
@@ -159,7 +159,7 @@ struct DashboardStateTests {
     }
 
     @Test func aFinishedRunIsOnlyRestarted() {
-        var scenario = Preset.maelstromGrid.scenario
+        var scenario = NamedScenario.maelstromGrid.scenario
         scenario.workload.timeLimit = .milliseconds(100)
         var run = ClusterRun(scenario)
         run.advance(to: Instant(microseconds: 60_000_000))

@@ -9,10 +9,11 @@ import Testing
 /// Each key gets its answer at once.
 struct DemonstrationTests {
     /// A line, a ring and a large grid have more steps than others, and nothing holds a value up.
-    @Test(.needsOptimizedEngine, arguments: [(Overlay.line, 25), (.ring, 40), (.grid, 400)])
-    func noNodeIsLateBecauseItIsFarAway(topology: Overlay, nodeCount: Int) {
+    @Test(
+        .needsOptimizedEngine, arguments: [(ClusterTopology.line, 25), (.ring, 40), (.grid, 400)])
+    func noNodeIsLateBecauseItIsFarAway(topology: ClusterTopology, nodeCount: Int) {
         var scenario = Scenario.interactiveDefault
-        (scenario.overlay, scenario.nodeCount) = (topology, nodeCount)
+        (scenario.topology, scenario.nodeCount) = (topology, nodeCount)
         var player = Player(scenario)
         player.clusters.startRaceValue(at: NodeID(0))
         _ = player.clusters.advance(to: Waypoint(limit: .zero + .seconds(6))) { true }
@@ -47,7 +48,7 @@ struct DemonstrationTests {
             let isNew = value.acceptedAt >= previous.now
             switch key {
             case "b": #expect(isNew && value.origin == player.state.run.selection.node, "\(step)")
-            case "t": #expect(isNew && snapshot.overlay != previous.overlay, "\(step)")
+            case "t": #expect(isNew && snapshot.topology != previous.topology, "\(step)")
             default:
                 if previous.blockedLinks.isEmpty {
                     #expect(snapshot.reachableNodes(of: value).count < 25, "\(step)")
@@ -78,8 +79,8 @@ struct DemonstrationTests {
         #expect(player.state.run.cluster.snapshot.spread(of: stopped.value)?.holderCount == 25)
     }
 
-    @Test(.needsOptimizedEngine, arguments: [Topology.grid, .tree2, .heap], [0, 20, 200])
-    func theMapFollowsAStrandedValueAfterACut(topology: Topology, milliseconds: Int64) {
+    @Test(.needsOptimizedEngine, arguments: [ClusterTopology.grid, .tree2, .heap], [0, 20, 200])
+    func theMapFollowsAStrandedValueAfterACut(topology: ClusterTopology, milliseconds: Int64) {
         for seed in LongTests.sample(UInt64(0)..<12, oneIn: 5) {
             var scenario = Scenario.interactiveDefault.seeded(seed)
             scenario.topology = topology
@@ -127,7 +128,7 @@ struct DemonstrationTests {
             try Session(commandText: line, in: session.scenario).history.run.digest
                 == session.digest)
         #expect(
-            try Session(commandText: "end@1", in: session.scenario).entries.map(\.liveCommand) == [
+            try Session(commandText: "end@1", in: session.scenario).entries.map(\.command) == [
                 .broadcast(at: NodeID(12))
             ])
         #expect(throws: (any Error).self) {
@@ -158,7 +159,7 @@ struct DemonstrationTests {
     }
 
     @Test func judgedRunsGetNoMoreRequestsThanTheyHave() {
-        var player = Player(Preset.maelstromGrid.scenario)
+        var player = Player(NamedScenario.maelstromGrid.scenario)
         player.state.run.clock.speed = .realTime
         player.wait(10)
         player.press("t")

@@ -142,8 +142,8 @@ import Testing
         ("step 50ms", .time(.step(.time(.milliseconds(50))))),
         ("value 12", .selection(.follow(ValueID(12)))),
         ("value", .selection(.toggleFollowing)), ("tab load", .view(.show(.load))),
-        ("view details", .view(.zoom(true))), ("view nodes", .view(.open(.nodes))),
-        ("view projector", .view(.open(.map))), ("view everything", .view(.open(.statistics))),
+        ("view nodes", .view(.open(.nodes))),
+        ("view map", .view(.open(.map))), ("view statistics", .view(.open(.statistics))),
         ("tab flight", .view(.show(.messages))), ("log", .view(.filterLog(LogFilter()))),
         (
             "log losses faults n3",

@@ -37,7 +37,7 @@ import Testing
     @Test(.needsOptimizedEngine)
     func `A run within the limits passes only at its end, and only without a fault`() {
         var scenario = Scenario()
-        scenario.overlay = .heap
+        scenario.topology = .heap
         var player = Player(scenario)
         player.play(to: .zero + .seconds(19))
         #expect(player.state.outcomes.first?.word == "3d OK SO FAR")

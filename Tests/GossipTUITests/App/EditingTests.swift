@@ -36,15 +36,15 @@ struct EditingTests {
         #expect(render(player.state).text.contains("release to link n0 and n24"))
         #expect(!render(player.state).cells(styled: .addedLink).isEmpty)
         point(.release, at: 24, &player)
-        #expect(player.state.run.cluster.snapshot.overlay.name == "grid+n0-n24")
+        #expect(player.state.run.cluster.snapshot.topology.name == "grid+n0-n24")
         #expect(
             player.state.run.selection.linkDraft == nil
                 && player.state.run.cluster.demonstration?.origin != nil)
         drag(24, 0, &player)
-        #expect(player.state.run.cluster.snapshot.overlay == .grid)
+        #expect(player.state.run.cluster.snapshot.topology == .grid)
         drag(0, 1, &player)
         #expect(
-            player.state.run.cluster.snapshot.overlay == .grid
+            player.state.run.cluster.snapshot.topology == .grid
                 && player.state.run.cluster.snapshot.faults.count == 1)
     }
 
@@ -99,13 +99,13 @@ struct EditingTests {
         player.press(.escape)
         #expect(
             player.state.run.selection.linkDraft == nil
-                && player.state.run.cluster.snapshot.overlay == .grid)
+                && player.state.run.cluster.snapshot.topology == .grid)
         for key: Key in ["a", .left, .up, "a", "a", .left, "a"] { player.press(key) }
         #expect(
             player.state.run.cluster.snapshot.neighbors[12].sorted()
                 == [7, 13, 17, 18].map(NodeID.init))
         player.type("seek 0")
-        #expect(player.state.run.cluster.snapshot.overlay == .grid)
+        #expect(player.state.run.cluster.snapshot.topology == .grid)
     }
 
     @Test func `An edit of nodes repeats the value, gets a row, and can be undone`() throws {
@@ -123,7 +123,7 @@ struct EditingTests {
         #expect(player.state.run.cluster.snapshot.names[NodeID(3)] == "n4")
         player.press("u")
         player.press("u")
-        #expect(player.state.run.cluster.snapshot.overlay == .grid)
+        #expect(player.state.run.cluster.snapshot.topology == .grid)
     }
 
     @Test(arguments: ["a", "A", "X"] as [Character])

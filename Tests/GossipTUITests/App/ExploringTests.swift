@@ -78,7 +78,7 @@ struct ExploringTests {
 
         player.type(try #require(player.suggestion, "\(player.notice)"))
         let after = player.snapshot.scenario
-        #expect(after.overlay == .heap && after.network == before.network)
+        #expect(after.topology == .heap && after.network == before.network)
         #expect(after.broadcastProtocol == before.broadcastProtocol)
         #expect(player.snapshot.faults.isEmpty)
     }

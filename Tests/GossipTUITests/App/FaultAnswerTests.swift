@@ -286,7 +286,7 @@ struct FaultAnswerTests {
     @Test func `A fault of the user's that is over does not keep a judged run from restarting`()
         throws
     {
-        var scenario = Preset.maelstromGrid.scenario
+        var scenario = NamedScenario.maelstromGrid.scenario
         scenario.faults = [ScheduledFault(.partition(.one), from: .milliseconds(500))]
         var player = Player(scenario)
         player.type("kill n1")

@@ -33,7 +33,7 @@ struct LargeFloodTests {
         #expect(player.value?.value == ValueID(0) && player.value?.holderCount == nodeCount)
 
         // The colours cover the way to the opposite corner.
-        let hops = 2 * (Overlay.gridSide(nodeCount: nodeCount) - 1)
+        let hops = 2 * (ClusterTopology.gridSide(nodeCount: nodeCount) - 1)
         let map = try #require(MapView.plainMap(of: player.state).arrivalMap)
         #expect(map.scale.onTimeSpan == .milliseconds(100) * Int64(hops))
     }

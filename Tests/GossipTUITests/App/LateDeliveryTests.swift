@@ -93,7 +93,7 @@ struct LateDeliveryTests {
             rows: columns == 80 ? 24 : 40)
         player.press("p")
         for key: Key in ["t", "T", "t", "t", "t", "t", "t", "t"] {
-            let previous = player.state.run.cluster.snapshot.drawnOverlay
+            let previous = player.state.run.cluster.snapshot.drawnTopology
             player.press(key)
             for share in stride(from: 0.0, through: 1, by: 0.1) {
                 player.state.run.views.transition = LayoutTransition(

@@ -150,11 +150,12 @@ struct MessageViewTests {
                 [random.pick(["drop", "duplicate", "delay"])]
                 + (0..<random.integer(below: 4)).map { _ in random.pick(words) }
             guard
-                case .message(let command)? = try? LiveCommand(
+                case .message(let command)? = try? ClusterCommand(
                     line: line.joined(separator: " "), over: .interactiveDefault)
             else { continue }
             #expect(
-                try LiveCommand(line: command.line, over: .interactiveDefault) == .message(command))
+                try ClusterCommand(line: command.line, over: .interactiveDefault)
+                    == .message(command))
             count += 1
         }
         #expect(count > 0)

@@ -36,12 +36,11 @@ import Text
             "latency-map", "link-latency", "protocol", "fanout", "set", "no-durable", "round-trip",
             "no-round-trip",
             "value-size", "tcp", "no-tcp", "until-converged", "no-until-converged",
-            "no-strict-rounds", "legacy-convergence", "no-legacy-convergence",
+            "no-strict-rounds",
             "probe-interval", "probe-timeout", "suspicion-mult", "indirect-checks", "lifeguard",
-            "stall", "no-stall", "probes", "no-probes", "legacy-memberlist",
-            "no-legacy-memberlist", "rejoin-interval", "dead-gossip-time", "warm-up",
-            "no-idontwant", "no-flood-publish", "batch-clock", "legacy-restarts",
-            "no-legacy-restarts", "legacy-copying", "no-legacy-copying", "hand-off", "no-hand-off",
+            "stall", "no-stall", "probes", "no-probes", "rejoin-interval", "dead-gossip-time",
+            "warm-up",
+            "no-idontwant", "no-flood-publish", "batch-clock", "hand-off", "no-hand-off",
         ]
         let options = TypedCommand.all.filter { $0.kind != .command }.map(\.name)
         let offered = Set(Parameter.allCases.map(\.name))
@@ -73,17 +72,17 @@ import Text
     func everyStepOfEveryLadderIsALineThatIsUnderstood() throws {
         var scenario = Scenario()
         scenario.nemesis.families = [.kill]
-        scenario.broadcastProtocol.dissemination = .infectAndDie(fanout: 4)
+        scenario.broadcastProtocol.rule = .infectAndDie(fanout: 4)
         scenario.broadcastProtocol.batching = .every(.milliseconds(30), sendsEmpty: false)
         scenario.broadcastProtocol.antiEntropy = .push(every: .seconds(3), fanout: 4, relays: true)
         for parameter in Parameter.allCases {
             var scenario = scenario
             if parameter.name == "graft-after" {
-                scenario.broadcastProtocol = BroadcastProtocol(dissemination: .none)
+                scenario.broadcastProtocol = BroadcastProtocol(.antiEntropyOnly)
                 scenario.broadcastProtocol.rule = .plumtree(graftTimeout: .seconds(3))
             }
             for value in parameter.steps {
-                if value == "vectors" { scenario.broadcastProtocol.dissemination = .direct }
+                if value == "vectors" { scenario.broadcastProtocol.rule = .direct }
                 let line = parameter.line(setting: value)
                 do {
                     #expect(try TypedCommand.action(in: line, over: scenario) != nil, "\(line)")

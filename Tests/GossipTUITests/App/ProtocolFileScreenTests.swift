@@ -136,7 +136,7 @@ import Testing
     @Test(.needsOptimizedEngine)
     func `The guide's tree is laid out and cut as a tree`() throws {
         var player = try Player(options: "--protocol tree.py")
-        #expect(player.state.run.cluster.snapshot.drawnOverlay.outline == .tree(5))
+        #expect(player.state.run.cluster.snapshot.drawnTopology.outline == .tree(5))
         #expect(render(player.state).text.hasPrefix(" GossipTUI  tree5 · tree.py"))
 
         player.play(for: 500)
@@ -158,7 +158,7 @@ import Testing
         let children = "[(2 * self.id + k) % self.node_count for k in (1, 2)]"
         try open(Self.flood(to: children, setsLinks: setsLinks)) { player in
             player.play(for: 2_000)
-            #expect(player.state.run.cluster.snapshot.drawnOverlay == .heap)
+            #expect(player.state.run.cluster.snapshot.drawnTopology == .heap)
         }
     }
 
@@ -166,7 +166,7 @@ import Testing
         // A star around the last node.
         let peers = "list(range(24)) if self.id == 24 else [24]"
         try open(Self.flood(to: peers, setsLinks: true)) { player in
-            #expect(player.state.run.cluster.snapshot.drawnOverlay.title == "tree")
+            #expect(player.state.run.cluster.snapshot.drawnTopology.title == "tree")
         }
     }
 

@@ -74,9 +74,9 @@ struct RaceCourseTests {
     }
 
     /// Returns 25 nodes whose messages take exactly 100 ms.
-    private static func scenario(_ topology: Overlay) -> Scenario {
+    private static func scenario(_ topology: ClusterTopology) -> Scenario {
         var scenario = Scenario()
-        scenario.overlay = topology
+        scenario.topology = topology
         scenario.network.delivery = .ideal
         return scenario
     }
@@ -88,7 +88,7 @@ struct RaceCourseTests {
     }
 
     /// Returns the number of steps from `origin` to the farthest node, by breadth-first search.
-    private func distance(from origin: NodeID, in topology: Overlay) -> Int {
+    private func distance(from origin: NodeID, in topology: ClusterTopology) -> Int {
         let neighbors = topology.neighbors(nodeCount: 25)
         var (reached, frontier, steps) = (NodeSet([origin]), [origin], -1)
         while !frontier.isEmpty {
@@ -114,14 +114,14 @@ struct RaceCourseTests {
             #expect(paths[0]?.acceptedAt == heat.start && paths[1]?.acceptedAt == heat.start)
             #expect(paths[0]?.origin == heat.origin && paths[1]?.origin == heat.origin)
             // The times are what theory says.
-            for (run, topology) in zip(heat.runs, [Overlay.grid, .heap]) {
+            for (run, topology) in zip(heat.runs, [ClusterTopology.grid, .heap]) {
                 let steps = distance(from: heat.origin, in: topology)
                 #expect(run.hopCount == steps, "\(heat.origin) in \(topology)")
                 #expect(run.time == .milliseconds(100) * Int64(steps))
             }
         }
         let expected = heats.map { heat -> RaceCourse.Outcome in
-            let steps = [Overlay.grid, .heap].map { distance(from: heat.origin, in: $0) }
+            let steps = [ClusterTopology.grid, .heap].map { distance(from: heat.origin, in: $0) }
             return steps[0] == steps[1] ? .tie : .first(steps[0] < steps[1] ? 0 : 1)
         }
         #expect(Array(stage.outcomes.prefix(25)) == expected)
@@ -160,7 +160,7 @@ struct RaceCourseTests {
         for count in 1...25 {
             try stage.play { $0.race?.course.scoredHeats.count == count }
             let origin = try #require(stage.heats.last).origin
-            let hops = [Overlay.grid, .heap].map { distance(from: origin, in: $0) }
+            let hops = [ClusterTopology.grid, .heap].map { distance(from: origin, in: $0) }
             grid.append(hops[0] * 100)
             heap.append(hops[1] * 100)
 

@@ -98,11 +98,11 @@ import Testing
     @Test(.needsOptimizedEngine)
     func bothSidesHaveTheSameOperationsAtTheSameInstants() {
         // On Maelstrom's network a client may still be waiting, and another one takes its place.
-        var scenario = Preset.maelstromGrid.scenario
+        var scenario = NamedScenario.maelstromGrid.scenario
         scenario.network.delivery = .ideal
         var journals: [[NumberedEvent]] = []
-        for topology in [Overlay.grid, .heap] {
-            scenario.overlay = topology
+        for topology in [ClusterTopology.grid, .heap] {
+            scenario.topology = topology
             var run = WatchedRun(scenario)
             var operations: [NumberedEvent] = []
             for second in 1...20 {
@@ -178,15 +178,15 @@ import Testing
         var expected = other.network
         expected.loss = 0.3
         expected.latency.distribution = .exponential
-        let changed = LiveCommand.change(.network(network)).forRival(with: other, beside: own)
+        let changed = ClusterCommand.change(.network(network)).forRival(with: other, beside: own)
         #expect(changed == .change(.network(expected)))
         own.nemesis.families = [.pause]
         var nemesis = own.nemesis
         nemesis.interval = .seconds(3)
-        let struck = LiveCommand.change(.nemesis(nemesis)).forRival(with: other, beside: own)
+        let struck = ClusterCommand.change(.nemesis(nemesis)).forRival(with: other, beside: own)
         nemesis.families = [.kill]
         #expect(struck == .change(.nemesis(nemesis)))
-        #expect(LiveCommand.heal.forRival(with: other, beside: own) == .heal)
+        #expect(ClusterCommand.heal.forRival(with: other, beside: own) == .heal)
     }
 
     @Test func whatStartsARunAnewStartsBothAnew() throws {

@@ -268,7 +268,7 @@ private struct ScreenCheck {
             #expect(after { $0.press("p") }.sides.contains(1), note)
         }
         if text.contains(/\bt (topology|turns)/) {
-            #expect(after { $0.press("t") }.scenario.overlay != snapshot.scenario.overlay, note)
+            #expect(after { $0.press("t") }.scenario.topology != snapshot.scenario.topology, note)
         }
         if commands.contains("again") { #expect(after { $0.type("again") }.now == .zero, note) }
         if text.contains(/\bR (again|runs)/) { #expect(after { $0.press("R") }.now == .zero, note) }

@@ -263,8 +263,8 @@ private struct LatenessAudit {
     /// Lets the run go on, with all cuts healed, and checks that no finished figure is exceeded.
     mutating func checkFigures(atEndOf player: Player) {
         var run = player.clusters.first.history.run
-        run.apply(LiveCommand.heal)
-        run.apply(LiveCommand.change(.rate(0)))
+        run.apply(ClusterCommand.heal)
+        run.apply(ClusterCommand.change(.rate(0)))
         run.run(until: run.now + .seconds(8))
 
         for figure in figures {

@@ -17,7 +17,7 @@ struct RandomKeysTests {
         case challenge
 
         var scenario: Scenario {
-            guard self != .challenge else { return Preset.maelstromGrid.scenario }
+            guard self != .challenge else { return NamedScenario.maelstromGrid.scenario }
             var scenario = (self == .idle ? Scenario.interactiveDefault : .dashboardBase)
                 .withoutAntiEntropy
             if self == .busy { scenario.workload.rate = 30 }
@@ -275,7 +275,7 @@ private struct Audit {
     /// `ComparisonLawTests` checks the title and the bars.
     private mutating func checkTopologies(_ parts: [ReplayedRun.Part]) throws {
         outcomes.append("topologies")
-        let titles = parts.map(\.scenario.overlay.title)
+        let titles = parts.map(\.scenario.topology.title)
         let (old, new) = (parts[0].diameter, parts[1].diameter)
         let forms = [
             "\(titles[0]) \(old) hops \(titles[1]) \(new).",

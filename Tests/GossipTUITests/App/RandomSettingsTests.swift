@@ -49,7 +49,7 @@ struct RandomSettingsTests {
                 guard let changed = try? scenario.changed(by: Self.words(setting, value)),
                     changed != scenario
                 else { continue }
-                #expect(changed.liveChanges(from: scenario) == nil, "\(setting.name) \(value)")
+                #expect(changed.changes(from: scenario) == nil, "\(setting.name) \(value)")
                 checkedCount += 1
             }
         }
@@ -182,7 +182,7 @@ struct RandomSettingsTests {
     private static func word(for setting: Setting, in scenario: Scenario) -> String {
         let rule = scenario.broadcastProtocol.rule
         return switch setting.name {
-        case "topology": scenario.overlay.title
+        case "topology": scenario.topology.title
         case "dissemination": rule.sendsNothing ? " gossip" : rule.name
         case "latency": "per link"
         case "batch-interval": " batches"

@@ -40,7 +40,7 @@ struct ReplayedRun {
         /// The deliveries that have not happened yet.
         var missingCount: Int { paths.reduce(0) { $0 + scenario.nodeCount - $1.arrivals.count } }
 
-        var diameter: Int { scenario.overlay.diameter(nodeCount: scenario.nodeCount) ?? 0 }
+        var diameter: Int { scenario.topology.diameter(nodeCount: scenario.nodeCount) ?? 0 }
 
         /// The milliseconds of the slowest flood without faults and jitter.
         var bound: Double {
@@ -84,17 +84,17 @@ struct ReplayedRun {
         for entry in session.entries.dropFirst(entries.count) {
             run.run(until: entry.moment.instant)
             let old = run.currentScenario
-            run.apply(entry.liveCommand)
+            run.apply(entry.command)
             let new = run.currentScenario
             let mark = Mark(
                 instant: run.now, valueCount: run.snapshot(newest: 0).valueCount, scenario: new)
 
-            if old.overlay != new.overlay
+            if old.topology != new.topology
                 || old.broadcastProtocol.batching != new.broadcastProtocol.batching
             {
                 settings.append(mark)
             }
-            if case .strike(.cut(let links)) = entry.liveCommand {
+            if case .strike(.cut(let links)) = entry.command {
                 // A cut that meets missing values continues the answer to the previous cut.
                 let continued = run.latestEpisode?.start == run.now ? nil : cut
                 cut = (
@@ -102,7 +102,7 @@ struct ReplayedRun {
                     links
                 )
             }
-            if case .healLinks = entry.liveCommand { healing = mark }
+            if case .healLinks = entry.command { healing = mark }
         }
         run.run(until: session.end?.instant ?? run.now)
         entries = session.entries

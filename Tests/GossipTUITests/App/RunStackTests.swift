@@ -10,14 +10,14 @@ struct RunStackTests {
     /// Returns a dashboard with a ring, whose user has watched it for a while.
     private func player() -> Player {
         var scenario = Scenario.interactiveDefault
-        scenario.overlay = .ring
+        scenario.topology = .ring
         var player = Player(scenario)
         player.wait(10)
         return player
     }
 
     private func isHome(_ player: Player) -> Bool {
-        player.state.run.cluster.snapshot.overlay == .ring
+        player.state.run.cluster.snapshot.topology == .ring
             && player.state.run.cluster.snapshot.scenario.nodeCount == 25
             && player.state.run.mode.chapter == nil && player.state.race == nil
             && !player.state.run.cluster.isRewound
@@ -75,7 +75,7 @@ struct RunStackTests {
         player.press("u")
         #expect(
             player.state.run.mode.chapter == nil
-                && player.state.run.cluster.snapshot.overlay == .grid)
+                && player.state.run.cluster.snapshot.topology == .grid)
         #expect(!player.state.run.cluster.hasPreviousRun)
     }
 }

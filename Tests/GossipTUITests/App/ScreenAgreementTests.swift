@@ -75,7 +75,7 @@ struct ScreenAgreementTests {
     @Test(.needsOptimizedEngine)
     func `The periods add up to the report`() throws {
         let line = "engine=4 latency 50@5 latency 200@10 latency 100@15 end@30"
-        let run = try Self.player(line, in: Preset.maelstromGrid.scenario).clusters.first
+        let run = try Self.player(line, in: NamedScenario.maelstromGrid.scenario).clusters.first
         let periods = run.stretches.map(\.statistics)
         #expect(periods.map(\.traffic.serverSendCount).reduce(0, +) == 56_504)
         #expect(
@@ -85,7 +85,7 @@ struct ScreenAgreementTests {
 
     @Test func `Under load, each recent value is on one side of a partition`() throws {
         let player = try Self.player(
-            "\(Self.halves)@2 end@5", in: Preset.maelstromGrid.scenario, rows: 24)
+            "\(Self.halves)@2 end@5", in: NamedScenario.maelstromGrid.scenario, rows: 24)
         let dots = try RasterReading(player).holders
         let sides = [0..<10, 10..<25].map { Set($0) }
         #expect(dots.values.allSatisfy { holders in sides.contains(where: holders.isSubset) })
@@ -125,7 +125,7 @@ struct ScreenAgreementTests {
         player.wait(10)
         player.press("t")
         #expect(
-            player.state.run.cluster.snapshot.overlay == .heap
+            player.state.run.cluster.snapshot.topology == .heap
                 && player.state.run.cluster.comparison == nil)
     }
 
@@ -142,7 +142,7 @@ struct ScreenAgreementTests {
 
     @Test(.needsOptimizedEngine)
     func `The statistics have a line on the article's figure`() throws {
-        var player = Player(Preset.maelstromGrid.scenario)
+        var player = Player(NamedScenario.maelstromGrid.scenario)
         for key: Key in ["t", "i", .escape] { player.press(key) }
         player.play(for: 5_000)
         #expect(try player.text(of: .statistics).contains("article: 16"))

@@ -10,29 +10,29 @@ import Testing
 
 /// Sessions that are saved and opened again.
 @Suite struct SessionTests {
-    private static let commands: [LiveCommand] = [
+    private static let commands: [ClusterCommand] = [
         .broadcast(at: NodeID(3)), .change(.topology(.heap)), .change(.rate(12.5)),
         .change(.rate(0)),
         .change(
             .broadcastProtocol(
                 BroadcastProtocol(
-                    dissemination: .infectAndDie(fanout: 3),
+                    .infectAndDie(fanout: 3),
                     batching: .every(.milliseconds(50), sendsEmpty: true),
                     antiEntropy: .push(every: .seconds(2), fanout: 2, relays: false)))),
         .change(
             .broadcastProtocol(
-                BroadcastProtocol(dissemination: .flood, batching: .eager, antiEntropy: nil))),
+                BroadcastProtocol(.flood, batching: .eager, antiEntropy: nil))),
         .partition(.majoritiesRing), .heal,
         .strike(.kill(.nodes(.nodes(NodeSet([NodeID(1), NodeID(2), NodeID(9)]))))),
         .strike(.pause(.one)), .restart(NodeID(1)), .resume(NodeID(24)),
     ]
 
     @Test(arguments: commands)
-    func aCommandIsReadBackFromItsLine(command: LiveCommand) throws {
+    func aCommandIsReadBackFromItsLine(command: ClusterCommand) throws {
         var scenario = Scenario()
-        scenario.broadcastProtocol.dissemination = .none
+        scenario.broadcastProtocol.rule = .antiEntropyOnly
         let line = command.line(over: scenario)
-        #expect(try LiveCommand(line: line, over: scenario) == command, "\(line)")
+        #expect(try ClusterCommand(line: line, over: scenario) == command, "\(line)")
     }
 
     @Test(arguments: [
@@ -41,7 +41,7 @@ import Testing
         "nemesis none",
     ])
     func aLineIsWrittenAgainAsItWasRead(line: String) throws {
-        let command = try LiveCommand(line: line, over: Scenario())
+        let command = try ClusterCommand(line: line, over: Scenario())
         #expect(command.line(over: Scenario()) == line)
     }
 
@@ -52,9 +52,9 @@ import Testing
             name: "m", groups: ["a", "b"], groupOfNode: [0, 1, 1], means: [[5, 7], [7, 9]])
         var network = scenario.network
         network.loss = 0.1
-        let command = LiveCommand.change(.network(network))
+        let command = ClusterCommand.change(.network(network))
         #expect(command.line(over: scenario) == "loss 0.1")
-        #expect(try LiveCommand(line: "loss 0.1", over: scenario) == command)
+        #expect(try ClusterCommand(line: "loss 0.1", over: scenario) == command)
     }
 
     @Test(arguments: [
@@ -66,7 +66,7 @@ import Testing
     ])
     func aLineThatIsNoCommandIsRefused(line: String, reason: String) {
         #expect {
-            try LiveCommand(line: line, over: Scenario())
+            try ClusterCommand(line: line, over: Scenario())
         } throws: { error in
             "\(error)".contains(reason)
         }
@@ -125,10 +125,10 @@ import Testing
     }
 
     @Test func theReportOfALaboratorysRunIsAScenarioToo() throws {
-        let report = Experiment(Preset.maelstromGrid.scenario).run()
+        let report = Experiment(NamedScenario.maelstromGrid.scenario).run()
         let session = try Session(report.json)
         #expect(!session.hasActivity)
-        #expect(session.scenario == Preset.maelstromGrid.scenario)
+        #expect(session.scenario == NamedScenario.maelstromGrid.scenario)
     }
 
     @Test(arguments: [

@@ -36,7 +36,8 @@ struct ShortCommandTests {
         player.play(to: .zero + .microseconds(15_123_456))
         let run = player.clusters.first
         let command = try #require(run.shortCommand())
-        #expect(command.count <= 300, "\(command)")
+        let defaults = "--rate 2 --gossip-mode push "
+        #expect(command.contains(defaults) && command.count - defaults.count <= 300, "\(command)")
         // Some have a value that shows what they did.
         #expect(run.history.entries.count > actions.count + 1)
         #expect(try repeated(command).session.digest == run.session.digest, "\(command)")
@@ -46,8 +47,8 @@ struct ShortCommandTests {
     func aRunThatFitsIntoACommandIsRepeatedByIt(seed: Int) throws {
         var random = RandomStream(seed: UInt64(seed), purpose: .workload)
         var scenario = random.pick([
-            Scenario.dashboardBase, .interactiveDefault, Preset.maelstromGrid.scenario,
-            Preset.blogHeapBatched.scenario,
+            Scenario.dashboardBase, .interactiveDefault, NamedScenario.maelstromGrid.scenario,
+            NamedScenario.blogHeapBatched.scenario,
         ])
         scenario.seed = random.pick([42, 7])
         scenario.nodeCount = random.pick([25, 9])
@@ -107,7 +108,7 @@ struct ShortCommandTests {
     @Test func aLineMayBeSeveralCommands() throws {
         let options = try SessionOptions.parse(
             ["--do", "kill n3@1", "restart@2", "tree4 batch-interval 50ms@3"])
-        let session = try #require(try options.session(with: ScenarioOptions.parse(reading: [])))
+        let session = try #require(try options.session(with: .parse([]), defaults: .dashboardBase))
         #expect(session.entries.count == 1 + 1 + 25 + 2)
         #expect(session.history.run.currentScenario.topology == .tree4)
     }
@@ -115,7 +116,8 @@ struct ShortCommandTests {
     @Test func timesMayBeWrittenAsThoseOfFaults() throws {
         let texts = ["cut n0-n4|n5-n24 at 3.2s heal @ 5s", "cut n0-n4|n5-n24@3.2 heal@5"]
         let sessions = try texts.map {
-            try SessionOptions.parse(["--do", $0]).session(with: ScenarioOptions.parse(reading: []))
+            try SessionOptions.parse(["--do", $0]).session(
+                with: .parse([]), defaults: .dashboardBase)
         }
         #expect(sessions[0] == sessions[1])
         #expect(sessions[0]?.end == nil && sessions[0]?.entries.count == 3)

@@ -42,7 +42,7 @@ import Testing
     @Test func `An action returns its notice, and does not show it`() {
         var state = Player().state
         let result = state.apply(.cluster(.nextTopology))
-        #expect(result == .perform(.commands([.change(.overlay(.heap))]), notice: "topology heap"))
+        #expect(result == .perform(.commands([.change(.topology(.heap))]), notice: "topology heap"))
         #expect(state.notice.text == nil)
     }
 

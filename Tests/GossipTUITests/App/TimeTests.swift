@@ -103,7 +103,7 @@ import Text
 
     @Test func theTimeLineShowsWhatWasDone() {
         var state = scene(isLive: false)
-        let events: [RunEvent] = [
+        let events: [TraceEvent] = [
             .nodes(NodeSet([NodeID(3)]), .killed), .nodes(NodeSet([NodeID(3)]), .restarted),
             .changed(.topology(.heap)), .changed(.rate(3)),
             .nodes(NodeSet([NodeID(1)]), .paused),
@@ -179,7 +179,7 @@ import Text
 
     @Test(.needsOptimizedEngine, arguments: StepUnit.all)
     func stepsBackEndWhereStepsBegan(unit: StepUnit) {
-        var run = ClusterRun(Preset.allCases[0].scenario)
+        var run = ClusterRun(NamedScenario.all[0].scenario)
         run.advance(to: .zero + .milliseconds(1_234))
         if unit == .batch {
             var batched = run.snapshot(recentValueCount: 80).scenario.broadcastProtocol

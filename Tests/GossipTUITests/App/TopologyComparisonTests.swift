@@ -9,11 +9,11 @@ import Testing
 /// The screen after a change of topology.
 struct TopologyComparisonTests {
     private static func player(
-        _ overlay: Overlay = .grid, seed: UInt64 = 42, size: (Int, Int) = (120, 40),
+        _ topology: ClusterTopology = .grid, seed: UInt64 = 42, size: (Int, Int) = (120, 40),
         change: (inout Scenario) -> Void = { _ in }
     ) -> Player {
         var scenario = Scenario.interactiveDefault.withoutAntiEntropy
-        (scenario.seed, scenario.overlay) = (seed, overlay)
+        (scenario.seed, scenario.topology) = (seed, topology)
         change(&scenario)
         return Player(scenario, columns: size.0, rows: size.1)
     }
@@ -67,7 +67,7 @@ struct TopologyComparisonTests {
         let (old, new) = (order[index % order.count], order[(index * 5 + 3) % order.count])
         var player = Self.player(old, seed: UInt64(index), size: (80, 24)) { $0.nodeCount = 16 }
         player.play(to: .zero + .milliseconds(130 * Int64(index)))
-        player.model.perform(.cluster(.commands([.change(.overlay(new))])))
+        player.model.perform(.cluster(.commands([.change(.topology(new))])))
         guard let comparison = player.state.run.cluster.comparison?.change.topologies,
             let origin = comparison.origin
         else {
@@ -77,7 +77,7 @@ struct TopologyComparisonTests {
         let time = try #require(Self.finish(&player))
         let present = try #require(
             comparison.ranking.first {
-                $0.overlay == player.state.run.cluster.snapshot.scenario.overlay
+                $0.topology == player.state.run.cluster.snapshot.scenario.topology
             })
         #expect(player.value?.origin == origin && comparison.isFromWorstOrigin)
         let hopCount = { (side: TopologyTable.Row) in
@@ -94,7 +94,7 @@ struct TopologyComparisonTests {
         let text = try player.text(of: .changeSummary)
         #expect(
             zip(hops[0], hops[1]).contains { $1 < $0 }
-                == text.contains("\(comparison.loser.overlay.title) is faster"), "\(text)")
+                == text.contains("\(comparison.loser.topology.title) is faster"), "\(text)")
     }
 
     @Test func `The way back to the grid has the same verdict`() throws {
@@ -124,9 +124,9 @@ struct TopologyComparisonTests {
         .needsOptimizedEngine,
         arguments: [
             "batch-interval 200ms", "rate 40", "latency 300 latency-dist exponential", "pause n1",
-        ], [Overlay.grid, .line])
-    func `No value is lost, whatever is in flight`(line: String, overlay: Overlay) throws {
-        var player = Self.player(overlay)
+        ], [ClusterTopology.grid, .line])
+    func `No value is lost, whatever is in flight`(line: String, topology: ClusterTopology) throws {
+        var player = Self.player(topology)
         player.type(line)
         for key: Key in ["t", "t", "T"] {
             player.play(to: player.now + .milliseconds(730))
@@ -143,7 +143,7 @@ struct TopologyComparisonTests {
 
     @Test(.needsOptimizedEngine, arguments: [5, 60])
     func `A judged run starts again, so that the heap has its own verdict`(seconds: Int64) throws {
-        var player = Player(Preset.maelstromGrid.scenario)
+        var player = Player(NamedScenario.maelstromGrid.scenario)
         player.play(to: .zero + .seconds(seconds))
         player.press("t")
         let value = try #require(player.value)
@@ -151,8 +151,8 @@ struct TopologyComparisonTests {
             [0, 4, 20, 24].contains(value.origin.index) && player.state.run.cluster.hasPreviousRun)
         player.play(to: .zero + .seconds(60))
         #expect(try player.text(of: .changeSummary).hasPrefix("heap beats grid"))
-        var scenario = Preset.maelstromGrid.scenario
-        scenario.overlay = .heap
+        var scenario = NamedScenario.maelstromGrid.scenario
+        scenario.topology = .heap
         var own = WatchedRun(scenario)
         own.run(until: .zero + .seconds(60))
         #expect(player.clusters.first.history.run.digest == own.digest)
@@ -189,7 +189,7 @@ struct TopologyComparisonTests {
 
     @Test func `The plot has every origin once, at any width`() throws {
         var player = Self.player(.line)
-        player.model.perform(.cluster(.commands([.change(.overlay(.heap))])))
+        player.model.perform(.cluster(.commands([.change(.topology(.heap))])))
         let comparison = try #require(player.state.run.cluster.comparison?.change.topologies)
         for columns in 20...70 {
             let plot = try #require(

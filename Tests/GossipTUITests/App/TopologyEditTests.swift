@@ -17,7 +17,7 @@ struct TopologyEditTests {
                 == valueCount)
         player.play(to: .zero + .seconds(2))
         player.type("seek 0.5")
-        #expect(player.state.run.cluster.snapshot.overlay == .grid)
+        #expect(player.state.run.cluster.snapshot.topology == .grid)
         #expect(!player.state.run.cluster.snapshot.neighbors[0].contains(NodeID(24)))
     }
 
@@ -42,7 +42,7 @@ struct TopologyEditTests {
         #expect(player.state.run.cluster.snapshot.neighbors.last == [NodeID(23)])
         player.press("u")
         player.press("u")
-        #expect(player.state.run.cluster.snapshot.overlay == .grid)
+        #expect(player.state.run.cluster.snapshot.topology == .grid)
     }
 
     @Test func aGraphWithNamesStartsANewRun() {

@@ -51,15 +51,16 @@ struct TopologyTableTests {
     }
 
     @Test(.needsOptimizedEngine, arguments: Scenario.topologyOrder)
-    func `The profile is what the simulation does from the worst origin`(overlay: Overlay) {
+    func `The profile is what the simulation does from the worst origin`(topology: ClusterTopology)
+    {
         var scenario = Scenario()
-        (scenario.overlay, scenario.nodeCount, scenario.network.delivery) = (overlay, 9, .ideal)
+        (scenario.topology, scenario.nodeCount, scenario.network.delivery) = (topology, 9, .ideal)
         scenario.workload.rate = 0
         let profile = FloodProfile(scenario)
         var (times, counts) = ([TimeSpan](), [Int]())
         for origin in 0..<9 {
             var run = WatchedRun(scenario)
-            run.apply(LiveCommand.broadcast(at: NodeID(origin)))
+            run.apply(ClusterCommand.broadcast(at: NodeID(origin)))
             run.run(until: .zero + .seconds(1))
             times += [run.snapshot(newest: 0).statistics.propagation.maximum].compactMap(\.self)
             counts.append(run.report.traffic.serverSendCount)
@@ -102,7 +103,7 @@ struct TopologyTableTests {
                 == player.state.run.exploration.topologies.rows)
         #expect(replay.state.run.exploration.topologies.currentRowIndex == 1)
         #expect(
-            replay.state.run.cluster.comparison?.change.topologies?.ranking.map(\.overlay) == [
+            replay.state.run.cluster.comparison?.change.topologies?.ranking.map(\.topology) == [
                 .heap, .ring,
             ])
     }
@@ -118,6 +119,6 @@ struct TopologyTableTests {
         var player = Player()
         player.state.run.mode = .intro(IntroMode())
         player.press("t")
-        #expect(player.state.run.exploration.topologies.rows.map(\.overlay) == [.grid, .heap])
+        #expect(player.state.run.exploration.topologies.rows.map(\.topology) == [.grid, .heap])
     }
 }

@@ -41,7 +41,7 @@ struct TraceCount {
         }
         for entry in session.entries {
             advance(to: entry.moment.instant)
-            cluster.apply(entry.liveCommand)
+            cluster.apply(entry.command)
         }
         advance(to: end)
 

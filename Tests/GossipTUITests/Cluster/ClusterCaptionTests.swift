@@ -45,7 +45,7 @@ struct ClusterCaptionTests {
     @Test("Gossip repairs a flood, but not itself", arguments: [false, true])
     func captionOfGossip(isGossipOnly: Bool) {
         var snapshot = cluster.knowing([0, 1, 2, 3])
-        if isGossipOnly { snapshot.scenario.broadcastProtocol.dissemination = .none }
+        if isGossipOnly { snapshot.scenario.broadcastProtocol.rule = .antiEntropyOnly }
         let caption = ClusterCaption(
             snapshot: snapshot, focus: snapshot.spread(of: ValueID(0)), isRepaired: true)
         let start = isGossipOnly ? "All 4" : "Repaired: all 4"

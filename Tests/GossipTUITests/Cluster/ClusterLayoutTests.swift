@@ -7,9 +7,9 @@ import Testing
 
 struct ClusterLayoutTests {
     private func layout(
-        _ topology: Overlay, _ nodeCount: Int = 25, _ columns: Int = 78, _ rows: Int = 14
+        _ topology: ClusterTopology, _ nodeCount: Int = 25, _ columns: Int = 78, _ rows: Int = 14
     ) -> ClusterLayout {
-        ClusterLayout(overlay: topology, nodeCount: nodeCount, columns: columns, rows: rows)
+        ClusterLayout(topology: topology, nodeCount: nodeCount, columns: columns, rows: rows)
     }
 
     /// Sizes of pictures from 1x1 to 200x60: the small ones, and a selection of the others.
@@ -47,8 +47,8 @@ struct ClusterLayoutTests {
 
     @Test(
         "In any size nodes are inside the picture and do not touch", .needsOptimizedEngine,
-        arguments: LongTests.sample(Overlay.all, oneIn: 2))
-    func nodesAreApart(topology: Overlay) {
+        arguments: LongTests.sample(ClusterTopology.all, oneIn: 2))
+    func nodesAreApart(topology: ClusterTopology) {
         for (columns, rows) in Self.sizes {
             for nodeCount in [2, 25] {
                 let layout = layout(topology, nodeCount, columns, rows)
@@ -81,7 +81,7 @@ struct ClusterLayoutTests {
 
     @Test("25 nodes have names at common sizes, and boxes on a large screen")
     func nodesAreAsLargeAsPossible() {
-        for topology in Overlay.all {
+        for topology in ClusterTopology.all {
             for (columns, rows) in [(78, 14), (68, 28), (118, 32), (150, 40), (198, 56)] {
                 let size = layout(topology, 25, columns, rows).nodeSize
                 #expect(size.columns >= 3, "\(topology) in \(columns)x\(rows)")
@@ -94,15 +94,15 @@ struct ClusterLayoutTests {
     }
 
     @Test func `Nodes have room for their value sets where the links stay long`() {
-        for topology in [Overlay.grid, .line] {
+        for topology in [ClusterTopology.grid, .line] {
             #expect(layout(topology, 25, 72, 33).nodeSize.hasValueSet, "\(topology)")
             #expect(!layout(topology, 25, 44, 17).nodeSize.hasValueSet, "\(topology)")
         }
         #expect(layout(.heap, 25, 96, 43).nodeSize.hasValueSet)
     }
 
-    @Test("Any number of nodes is inside any picture", arguments: Overlay.all)
-    func everythingFitsAnywhere(topology: Overlay) {
+    @Test("Any number of nodes is inside any picture", arguments: ClusterTopology.all)
+    func everythingFitsAnywhere(topology: ClusterTopology) {
         for nodeCount in [1, 2, 3, 5, 24, 100, 1_000] {
             for (columns, rows) in [(1, 1), (1, 9), (9, 1), (2, 2), (17, 3), (78, 14)] {
                 let positions = layout(topology, nodeCount, columns, rows).positions
@@ -113,8 +113,8 @@ struct ClusterLayoutTests {
         }
     }
 
-    @Test("The picture is filled from edge to edge", arguments: Overlay.all)
-    func pictureIsFilled(topology: Overlay) {
+    @Test("The picture is filled from edge to edge", arguments: ClusterTopology.all)
+    func pictureIsFilled(topology: ClusterTopology) {
         for (columns, rows) in [(78, 14), (64, 22), (150, 40)] {
             let positions = layout(topology, 25, columns, rows).positions
             let across = positions.map(\.column)
@@ -160,7 +160,7 @@ struct ClusterLayoutTests {
 
     @Test("Each layer of a tree is a row, in order, parents above the middle of their children")
     func treesHaveLayers() {
-        for (topology, arity) in [(Overlay.tree2, 2), (.tree3, 3), (.tree4, 4)] {
+        for (topology, arity) in [(ClusterTopology.tree2, 2), (.tree3, 3), (.tree4, 4)] {
             let positions = layout(topology, 25, 150, 40).positions
             for parent in 0..<25 {
                 let children = (1...arity).map { arity * parent + $0 }.filter { $0 < 25 }
@@ -178,7 +178,7 @@ struct ClusterLayoutTests {
 
     @Test("In a narrow picture parents are still above their children", arguments: [68, 84, 100])
     func narrowTreesKeepTheirShape(columns: Int) {
-        for (topology, arity) in [(Overlay.tree2, 2), (.tree3, 3), (.tree4, 4)] {
+        for (topology, arity) in [(ClusterTopology.tree2, 2), (.tree3, 3), (.tree4, 4)] {
             let positions = layout(topology, 25, columns, 30).positions
             let pushedAside = (0...23 / arity).filter { parent in
                 let children = (1...arity).map { arity * parent + $0 }.filter { $0 < 25 }
@@ -213,7 +213,7 @@ struct ClusterLayoutTests {
 
     @Test("Every node can be selected from every other with the four directions")
     func selectionReachesAll() {
-        for topology in Overlay.all {
+        for topology in ClusterTopology.all {
             let layout = layout(topology)
             for start in 0..<25 {
                 var reached: Set = [NodeID(start)]

@@ -18,7 +18,7 @@ struct ClusterLinksTests {
     }
 
     @Test func `Only links that values take are drawn`() throws {
-        func isLinked(_ topology: Overlay, _ spreading: BroadcastProtocol) -> Bool {
+        func isLinked(_ topology: ClusterTopology, _ spreading: BroadcastProtocol) -> Bool {
             var snapshot = ClusterSnapshot.example(topology, nodeCount: 25)
             snapshot.scenario.broadcastProtocol = spreading
             let hasLinks = !snapshot.picture(118, 32).cells(styled: .link).isEmpty
@@ -28,15 +28,17 @@ struct ClusterLinksTests {
         }
         let repair = AntiEntropy.push(every: .seconds(5), fanout: 5, relays: true)
         #expect(isLinked(.grid, BroadcastProtocol(antiEntropy: repair)))
-        for dissemination in [Dissemination.infectAndDie(fanout: 3), .none, .direct] {
-            let spreading = BroadcastProtocol(dissemination: dissemination, antiEntropy: repair)
+        for dissemination in [DisseminationRule.infectAndDie(fanout: 3), .antiEntropyOnly, .direct]
+        {
+            let spreading = BroadcastProtocol(dissemination, antiEntropy: repair)
             #expect(!isLinked(.grid, spreading), "\(dissemination)")
         }
-        #expect(isLinked(.total, BroadcastProtocol(dissemination: .direct)))
-        var spreading = BroadcastProtocol(dissemination: .none)
+        #expect(isLinked(.total, BroadcastProtocol(.direct)))
+        var spreading = BroadcastProtocol(.antiEntropyOnly)
         for (scheme, topology, hasLinks) in [
             (
-                DisseminationRule.memberlist(fanout: 3, multiplier: 4, probes: false), Overlay.grid,
+                DisseminationRule.memberlist(fanout: 3, multiplier: 4, probes: false),
+                ClusterTopology.grid,
                 false
             ),
             (.plumtree(graftTimeout: .seconds(1)), .grid, true), (.hub, .grid, false),
@@ -49,7 +51,7 @@ struct ClusterLinksTests {
 
     @Test func `Without links, a line shows the cut, too`() {
         var snapshot = ClusterSnapshot.example(.grid, nodeCount: 25).cut(off: [3, 4])
-        snapshot.scenario.broadcastProtocol.dissemination = .infectAndDie(fanout: 3)
+        snapshot.scenario.broadcastProtocol.rule = .infectAndDie(fanout: 3)
         for (columns, rows) in [(78, 13), (118, 32)] {
             let picture = snapshot.picture(columns, rows)
             #expect(picture.cells(styled: .cut).count > rows / 4)
@@ -59,8 +61,8 @@ struct ClusterLinksTests {
 
     @Test(
         "Every link can be seen", .needsOptimizedEngine,
-        arguments: LongTests.sample(Overlay.all, oneIn: 3))
-    func linksAreVisible(topology: Overlay) {
+        arguments: LongTests.sample(ClusterTopology.all, oneIn: 3))
+    func linksAreVisible(topology: ClusterTopology) {
         let snapshot = ClusterSnapshot.example(topology, nodeCount: 25)
         for (columns, rows) in LongTests.sample([(118, 32), (150, 40), (198, 56)], oneIn: 3) {
             for (source, destinations) in snapshot.neighbors.enumerated() {
@@ -75,8 +77,8 @@ struct ClusterLinksTests {
         }
     }
 
-    @Test("Links never cover a node", arguments: Overlay.all)
-    func linksStayBelow(topology: Overlay) {
+    @Test("Links never cover a node", arguments: ClusterTopology.all)
+    func linksStayBelow(topology: ClusterTopology) {
         let snapshot = ClusterSnapshot.example(topology, nodeCount: 25).knowing([3])
         for (columns, rows) in [(78, 14), (118, 32)] {
             let layout = snapshot.layout(columns, rows)

@@ -186,8 +186,8 @@ struct ClusterMessagesTests {
         #expect(columns(of: .useful, in: waiting).last == link.upperBound - 1)
     }
 
-    @Test("Messages never cover a node", arguments: Overlay.all)
-    func messagesStayBelow(topology: Overlay) {
+    @Test("Messages never cover a node", arguments: ClusterTopology.all)
+    func messagesStayBelow(topology: ClusterTopology) {
         let quiet = ClusterSnapshot.example(topology, nodeCount: 25)
         var busy = quiet
         for source in 0..<25 {

@@ -9,8 +9,10 @@ struct ClusterNodesTests {
     private static let sizes = [(78, 14), (64, 22), (118, 32), (150, 40), (198, 56)]
     private let names = (0..<25).map { "n\($0)" }.sorted()
 
-    @Test("All 25 names are readable, each once", .needsOptimizedEngine, arguments: Overlay.all)
-    func namesAreReadable(topology: Overlay) {
+    @Test(
+        "All 25 names are readable, each once", .needsOptimizedEngine,
+        arguments: ClusterTopology.all)
+    func namesAreReadable(topology: ClusterTopology) {
         let snapshot = ClusterSnapshot.example(topology, nodeCount: 25).knowing([0, 3, 24])
         for (columns, rows) in Self.sizes {
             let picture = snapshot.picture(columns, rows, about: 0)
@@ -23,8 +25,8 @@ struct ClusterNodesTests {
     @Test(
         "At any width either all names or numbers are readable, or none is shown",
         .needsOptimizedEngine,
-        arguments: Overlay.all)
-    func namesAreAllOrNone(topology: Overlay) {
+        arguments: ClusterTopology.all)
+    func namesAreAllOrNone(topology: ClusterTopology) {
         let snapshot = ClusterSnapshot.example(topology, nodeCount: 25)
         for columns in stride(from: 10, through: 90, by: 3) {
             let words = snapshot.picture(columns, 14).words(in: snapshot.layout(columns, 14))
@@ -35,8 +37,10 @@ struct ClusterNodesTests {
         }
     }
 
-    @Test("A node is filled if it knows the value", .needsOptimizedEngine, arguments: Overlay.all)
-    func holdersAreFilled(topology: Overlay) {
+    @Test(
+        "A node is filled if it knows the value", .needsOptimizedEngine,
+        arguments: ClusterTopology.all)
+    func holdersAreFilled(topology: ClusterTopology) {
         let holders = [0, 3, 8, 24]
         let snapshot = ClusterSnapshot.example(topology, nodeCount: 25).knowing(holders)
             .knowing([1, 2])
@@ -91,8 +95,8 @@ struct ClusterNodesTests {
 
     @Test(
         "Nodes that are down or paused have signs of their own", .needsOptimizedEngine,
-        arguments: LongTests.sample(Overlay.all, oneIn: 4))
-    func outagesHaveSigns(topology: Overlay) {
+        arguments: LongTests.sample(ClusterTopology.all, oneIn: 4))
+    func outagesHaveSigns(topology: ClusterTopology) {
         let snapshot = ClusterSnapshot.example(topology, nodeCount: 25)
             .knowing(Array(0..<25)).with([3, 17], .down).with([8], .paused)
         for (set, signs) in [(GlyphSet.braille, "⊗‖"), (.blocks, "!║"), (.ascii, "!\"")] {
@@ -128,8 +132,10 @@ struct ClusterNodesTests {
         #expect(!others.contains(glyphs.down) && !others.contains(glyphs.paused))
     }
 
-    @Test(.needsOptimizedEngine, arguments: Overlay.all, [2, 5, 6, 9])
-    func `In a small cluster, each node shows its value set`(topology: Overlay, nodeCount: Int) {
+    @Test(.needsOptimizedEngine, arguments: ClusterTopology.all, [2, 5, 6, 9])
+    func `In a small cluster, each node shows its value set`(
+        topology: ClusterTopology, nodeCount: Int
+    ) {
         let snapshot = (0..<8).reduce(ClusterSnapshot.example(topology, nodeCount: nodeCount)) {
             $0.knowing((5...6).contains($1) ? [0] : [0, 1])
         }

@@ -92,7 +92,7 @@ struct ClusterPaneTests {
     @Test("Nothing is drawn outside the area, whatever its size and place", .needsOptimizedEngine)
     func areaIsRespected() {
         let mark = Cell(glyph: "#", style: .frame)
-        for topology in Overlay.all {
+        for topology in ClusterTopology.all {
             for nodeCount in [1, 2, 25, 100] {
                 let snapshot = ClusterSnapshot.example(topology, nodeCount: nodeCount)
                     .cut(off: [0]).sending(.useful, from: nodeCount - 1, to: 0, hundredths: 30)

@@ -15,10 +15,10 @@ extension ClusterSnapshot {
     }
 
     /// Returns a cluster without faults at 1 s, before the first broadcast.
-    static func example(_ topology: Overlay, nodeCount: Int) -> ClusterSnapshot {
+    static func example(_ topology: ClusterTopology, nodeCount: Int) -> ClusterSnapshot {
         var scenario = Scenario()
         scenario.nodeCount = nodeCount
-        scenario.overlay = topology
+        scenario.topology = topology
         scenario.workload.rate = lightRate
         return ClusterSnapshot(
             now: Instant(microseconds: 1_000_000), phase: .operating, scenario: scenario,
@@ -116,7 +116,7 @@ extension ClusterSnapshot {
     /// The layout of that picture.
     func layout(_ columns: Int, _ rows: Int) -> ClusterLayout {
         ClusterLayout(
-            overlay: scenario.overlay, nodeCount: neighbors.count, columns: columns, rows: rows)
+            topology: scenario.topology, nodeCount: neighbors.count, columns: columns, rows: rows)
     }
 }
 

@@ -7,7 +7,7 @@ import Testing
 
 struct CutWallTests {
     /// Returns a cluster that is cut in halves.
-    private func halved(_ topology: Overlay, nodeCount: Int = 25) -> ClusterSnapshot {
+    private func halved(_ topology: ClusterTopology, nodeCount: Int = 25) -> ClusterSnapshot {
         var snapshot = ClusterSnapshot.example(topology, nodeCount: nodeCount)
         let (one, other) = snapshot.halves
         snapshot.blockedLinks = .between(one, other, nodeCount: nodeCount)
@@ -50,8 +50,8 @@ struct CutWallTests {
 
     @Test(
         "The line separates the sides of every topology", .needsOptimizedEngine,
-        arguments: Overlay.all)
-    func separates(topology: Overlay) {
+        arguments: ClusterTopology.all)
+    func separates(topology: ClusterTopology) {
         for (columns, rows) in [(78, 13), (118, 32)] {
             let picture = halved(topology).picture(columns, rows)
             let cells = picture.cells(styled: .cut)
@@ -94,9 +94,10 @@ struct CutWallTests {
         #expect(text.filter("┏┓┗┛".contains) == "┏┓┗┛", "\(text)")
     }
 
-    @Test(.needsOptimizedEngine, arguments: Overlay.all, [5, 12, 25])
-    func `No path leads around the line to the other side`(topology: Overlay, nodeCount: Int) throws
-    {
+    @Test(.needsOptimizedEngine, arguments: ClusterTopology.all, [5, 12, 25])
+    func `No path leads around the line to the other side`(
+        topology: ClusterTopology, nodeCount: Int
+    ) throws {
         let snapshot = halved(topology, nodeCount: nodeCount)
         let layout = snapshot.layout(72, 33)
         let plan = ClusterPane(snapshot: snapshot, glyphs: .braille).linkPlan(

@@ -9,13 +9,15 @@ import Testing
 struct GraphPictureTests {
     private func scenario(_ name: String, nodeCount: Int = 25) throws -> Scenario {
         var scenario = Scenario()
-        (scenario.overlay, scenario.nodeCount) = (try #require(Overlay.named(name)), nodeCount)
+        (scenario.topology, scenario.nodeCount) = (
+            try #require(ClusterTopology.named(name)), nodeCount
+        )
         return scenario
     }
 
     private func layout(_ scenario: Scenario) -> ClusterLayout {
         ClusterLayout(
-            overlay: scenario.overlay, nodeCount: scenario.nodeCount, columns: 70, rows: 30)
+            topology: scenario.topology, nodeCount: scenario.nodeCount, columns: 70, rows: 30)
     }
 
     @Test(
@@ -43,7 +45,7 @@ struct GraphPictureTests {
     @Test(arguments: ["grid", "heap", "scale-free"])
     func `Edits of links and the removal of a node move no node`(name: String) throws {
         let original = try scenario(name)
-        let neighbor = original.overlay.neighbors(of: 0, nodeCount: 25)[0]
+        let neighbor = original.topology.neighbors(of: 0, nodeCount: 25)[0]
         let edited = try original.editing(link: (NodeID(0), neighbor), isPresent: false)
         var positions = layout(original).positions
         #expect(layout(edited).positions == positions)
@@ -61,7 +63,7 @@ struct GraphPictureTests {
 
     @Test func `An added link is a line of its own that passes behind no node`() throws {
         let edited = try scenario("grid").editing(link: (NodeID(0), NodeID(24)), isPresent: true)
-        let snapshot = ClusterSnapshot.example(edited.overlay, nodeCount: 25)
+        let snapshot = ClusterSnapshot.example(edited.topology, nodeCount: 25)
         let line = try #require(
             ClusterPane(snapshot: snapshot, glyphs: .braille)
                 .line(from: NodeID(0), to: NodeID(24), inPicture: Rect(columns: 70, rows: 30)))
@@ -76,7 +78,7 @@ struct GraphPictureTests {
             labels: ["Rome", "BBN", "BBN"],
             positions: places.map { TopologyGraph.Position(x: $0.0 * unit, y: $0.1 * unit) })
         let layout = ClusterLayout(
-            overlay: Overlay(graph, name: "three"), nodeCount: 3, columns: 70, rows: 30)
+            topology: ClusterTopology(graph, name: "three"), nodeCount: 3, columns: 70, rows: 30)
         let points = layout.positions
         #expect(points[0].column < points[2].column && points[2].column < points[1].column)
         #expect(points[2].row < min(points[0].row, points[1].row))
@@ -91,13 +93,13 @@ struct GraphPictureTests {
     @Test func `Two triangles are partitioned at their bridge`() {
         let lists: [[Int]] = [[2, 4], [3, 5], [0, 4], [1, 5], [0, 2, 5], [1, 3, 4]]
         let graph = TopologyGraph(neighbors: lists.map { $0.map(NodeID.init) })
-        let halves = Overlay(graph, name: "triangles").halves(nodeCount: 6)
+        let halves = ClusterTopology(graph, name: "triangles").halves(nodeCount: 6)
         #expect(halves.0 == NodeSet([0, 2, 4].map(NodeID.init)))
     }
 
     @Test func `A thread that must not wait draws a field until the graph is laid out`() throws {
-        let overlay = try scenario("scale-free", nodeCount: 1_001).overlay
-        let snapshot = ClusterSnapshot.example(overlay, nodeCount: 1_001)
+        let topology = try scenario("scale-free", nodeCount: 1_001).topology
+        let snapshot = ClusterSnapshot.example(topology, nodeCount: 1_001)
         let layout = ClusterLayout.$skipsSlowLayouts.withValue(true) {
             ClusterLayout(snapshot, columns: 160, rows: 50)
         }

@@ -7,9 +7,9 @@ import Testing
 @testable import GossipTUI
 
 struct HalvesTests {
-    @Test(.needsOptimizedEngine, arguments: Overlay.all, [2, 3, 16, 25, 40, 60, 1_000])
+    @Test(.needsOptimizedEngine, arguments: ClusterTopology.all, [2, 3, 16, 25, 40, 60, 1_000])
     func `A cut through the middle leaves both sides of a cluster whole`(
-        topology: Overlay, nodeCount: Int
+        topology: ClusterTopology, nodeCount: Int
     ) {
         let (one, other) = topology.halves(nodeCount: nodeCount)
         #expect(one.union(other).count == nodeCount && one.intersection(other).isEmpty)
@@ -34,7 +34,7 @@ struct HalvesTests {
     }
 
     @Test func `Known clusters are cut where anybody would cut them`() {
-        func first(_ topology: Overlay, _ nodeCount: Int) -> String {
+        func first(_ topology: ClusterTopology, _ nodeCount: Int) -> String {
             "\(NodeGroup.nodes(topology.halves(nodeCount: nodeCount).0))"
         }
         #expect(first(.grid, 25) == "n0-n9")

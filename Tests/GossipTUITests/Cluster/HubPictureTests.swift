@@ -16,10 +16,12 @@ struct HubPictureTests {
         }
     }
 
-    @Test(.needsOptimizedEngine, arguments: [Overlay.grid, .heap, .star])
-    func `The current hub is marked, and in the middle of its spokes`(overlay: Overlay) throws {
+    @Test(.needsOptimizedEngine, arguments: [ClusterTopology.grid, .heap, .star])
+    func `The current hub is marked, and in the middle of its spokes`(topology: ClusterTopology)
+        throws
+    {
         var scenario = NamedScenario.defaultNode.scenario
-        scenario.overlay = overlay
+        scenario.topology = topology
         var player = Player(scenario)
         player.play(to: .zero + .seconds(1))
         #expect(try linkedNodes(of: 0, player) == Array(1..<25))

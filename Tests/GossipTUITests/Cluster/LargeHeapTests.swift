@@ -19,7 +19,7 @@ struct LargeHeapTests {
     }
 
     private func levels(
-        of topology: Overlay, _ nodeCount: Int, from origin: Int = 0, sides: [Int] = [],
+        of topology: ClusterTopology, _ nodeCount: Int, from origin: Int = 0, sides: [Int] = [],
         in area: Rect
     ) throws -> HopLevels {
         let neighbors = topology.neighbors(nodeCount: nodeCount)
@@ -28,7 +28,7 @@ struct LargeHeapTests {
 
     @Test(arguments: ["heap", "tree2", "tree3", "tree4"])
     func `Every node of a tree has a cell, in any size`(name: String) throws {
-        let topology = try Player(options: "--topology \(name)").clusters.first.scenario.overlay
+        let topology = try Player(options: "--topology \(name)").clusters.first.scenario.topology
         for nodeCount in [30, 100, 128, 1_000, 1_030, 20_000] {
             for (columns, rows) in [(20, 5), (20, 7), (44, 14), (72, 30), (131, 47)] {
                 let area = Rect(columns: columns, rows: rows)

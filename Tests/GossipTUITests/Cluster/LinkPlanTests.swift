@@ -41,8 +41,8 @@ struct LinkPlanTests {
         #expect(plan.omitsLinks ? shown.isSubset(of: arcs) : shown == Set(arcs), comment)
     }
 
-    @Test(arguments: Overlay.all)
-    func `Every link is shown, and passes behind no node`(topology: Overlay) {
+    @Test(arguments: ClusterTopology.all)
+    func `Every link is shown, and passes behind no node`(topology: ClusterTopology) {
         for (columns, rows) in [(44, 14), (68, 28), (118, 32)] {
             let plan = plan(.example(topology, nodeCount: 25), columns, rows)
             expectTruthful(plan, "\(columns)x\(rows)")

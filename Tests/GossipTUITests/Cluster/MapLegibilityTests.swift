@@ -15,12 +15,12 @@ struct MapLegibilityTests {
         let plan: LinkPlan
         let picture: Canvas
 
-        init(seed: Int, topology: Overlay? = nil) {
+        init(seed: Int, topology: ClusterTopology? = nil) {
             var random = RandomStream(seed: UInt64(seed), purpose: .workload)
             let count = 2 + random.integer(below: random.coin() ? 28 : 70)
-            let overlay = topology ?? Self.overlay(nodeCount: count, using: &random)
+            let topology = topology ?? Self.topology(nodeCount: count, using: &random)
             let holders = (0..<count).filter { $0 == 0 || random.integer(below: 4) > 0 }
-            var snapshot = ClusterSnapshot.example(overlay, nodeCount: count).knowing(holders)
+            var snapshot = ClusterSnapshot.example(topology, nodeCount: count).knowing(holders)
             for source in holders {
                 guard let node = snapshot.neighbors[source].last, random.coin() else { continue }
                 snapshot = snapshot.sending(
@@ -46,8 +46,10 @@ struct MapLegibilityTests {
         }
 
         /// Returns a built-in topology, or a random tree with names of random lengths.
-        private static func overlay(nodeCount: Int, using random: inout RandomStream) -> Overlay {
-            let sparse = Overlay.all.filter { $0 != .total && $0 != .chords }
+        private static func topology(nodeCount: Int, using random: inout RandomStream)
+            -> ClusterTopology
+        {
+            let sparse = ClusterTopology.all.filter { $0 != .total && $0 != .chords }
             if random.integer(below: 4) > 0 { return sparse[random.integer(below: sparse.count)] }
             var neighbors = [[NodeID]](repeating: [], count: nodeCount)
             for node in 1..<nodeCount {
@@ -58,7 +60,7 @@ struct MapLegibilityTests {
             let names = (0..<nodeCount).map {
                 "x" + "datacentre".prefix(random.integer(below: 9)) + "\($0)"
             }
-            return Overlay(TopologyGraph(neighbors: neighbors, names: names), name: "tree")
+            return ClusterTopology(TopologyGraph(neighbors: neighbors, names: names), name: "tree")
         }
 
         var hasNames: Bool { !layout.isTerritory && layout.nodeSize != .dot }
@@ -75,7 +77,7 @@ struct MapLegibilityTests {
         }
 
         var description: String {
-            "seed \(seed), \(snapshot.overlay) of \(snapshot.neighbors.count)\n\(picture.text)"
+            "seed \(seed), \(snapshot.topology) of \(snapshot.neighbors.count)\n\(picture.text)"
         }
     }
 

@@ -18,7 +18,7 @@ struct MarkingOverlayTests {
         var scenario = Scenario(nodeCount: nodeCount, protocol: spreading)
         (scenario.workload.rate, scenario.workload.timeLimit) = (0, nil)
         var run = WatchedRun(scenario)
-        run.apply(LiveCommand.broadcast(at: NodeID(0)))
+        run.apply(ClusterCommand.broadcast(at: NodeID(0)))
         run.run(until: .zero + .seconds(seconds))
         let snapshot = run.snapshot(newest: 1)
         var pane = ClusterPane(
@@ -47,9 +47,9 @@ struct MarkingOverlayTests {
 
     @Test func nobodyKnowsARumorWhileAllNodesAreDown() throws {
         var run = WatchedRun(Scenario(nodeCount: 2, protocol: .rumor()))
-        run.apply(LiveCommand.broadcast(at: NodeID(0)))
+        run.apply(ClusterCommand.broadcast(at: NodeID(0)))
         run.run(until: .zero + .milliseconds(1))
-        run.apply(LiveCommand.strike(.kill(.nodes(.nodes(NodeSet([NodeID(0), NodeID(1)]))))))
+        run.apply(ClusterCommand.strike(.kill(.nodes(.nodes(NodeSet([NodeID(0), NodeID(1)]))))))
         #expect(try caption(of: run) == "no node is running")
     }
 
@@ -90,7 +90,7 @@ struct MarkingOverlayTests {
         var scenario = Scenario(nodeCount: 9, protocol: .rumor())
         (scenario.workload.rate, scenario.workload.timeLimit) = (0, nil)
         var run = WatchedRun(scenario)
-        run.apply(LiveCommand.broadcast(at: NodeID(4)))
+        run.apply(ClusterCommand.broadcast(at: NodeID(4)))
         run.run(until: .zero + .milliseconds(1))
         let snapshot = run.snapshot(newest: 1)
         let pane = ClusterPane(

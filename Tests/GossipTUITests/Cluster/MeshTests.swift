@@ -94,7 +94,7 @@ import Text
         var player = Player(scenario)
         player.play(to: .zero + .milliseconds(150))
         player.press("t")
-        #expect(player.state.run.cluster.snapshot.overlay != scenario.overlay)
+        #expect(player.state.run.cluster.snapshot.topology != scenario.topology)
         #expect(player.state.run.cluster.snapshot.scenario.workload.valueInterval == .seconds(2))
     }
 

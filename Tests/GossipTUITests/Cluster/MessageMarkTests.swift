@@ -7,7 +7,7 @@ import Testing
 
 /// The marks of messages under load and in batches, and the gauges in the nodes.
 struct MessageMarkTests {
-    private func batching(_ topology: Overlay, nodeCount: Int) -> ClusterSnapshot {
+    private func batching(_ topology: ClusterTopology, nodeCount: Int) -> ClusterSnapshot {
         var snapshot = ClusterSnapshot.example(topology, nodeCount: nodeCount).underLoad.knowing([0]
         )
         snapshot.scenario.broadcastProtocol.batching = .every(.milliseconds(50), sendsEmpty: true)

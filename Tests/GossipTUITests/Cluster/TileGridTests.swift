@@ -30,12 +30,13 @@ struct TileGridTests {
 
     @Test("Small clusters have nodes with names, large ones are a territory")
     func largeClustersAreTerritories() {
-        func isTerritory(_ topology: Overlay, _ nodeCount: Int, _ size: (Int, Int)) -> Bool {
+        func isTerritory(_ topology: ClusterTopology, _ nodeCount: Int, _ size: (Int, Int)) -> Bool
+        {
             ClusterLayout(
-                overlay: topology, nodeCount: nodeCount, columns: size.0, rows: size.1
+                topology: topology, nodeCount: nodeCount, columns: size.0, rows: size.1
             ).isTerritory
         }
-        for topology in Overlay.all {
+        for topology in ClusterTopology.all {
             #expect(!isTerritory(topology, 25, (78, 14)))
             #expect(isTerritory(topology, 1_200, (78, 14)))
         }

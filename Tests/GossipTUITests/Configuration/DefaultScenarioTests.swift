@@ -22,7 +22,7 @@ struct DefaultScenarioTests {
     @Test func `A preset of the command line takes the place of the file's scenario`() throws {
         let preset = try scenario(
             "--topology heap --seed 7 --node-count 9", with: "--preset", "maelstrom-grid")
-        #expect(preset == Preset.maelstromGrid.scenario)
+        #expect(preset == NamedScenario.maelstromGrid.scenario)
     }
 
     @Test func `A preset is watched at its own pace, anything else slowly`() throws {

@@ -12,7 +12,7 @@ struct MetricsTableTests {
     /// Returns a run with these commands after 3, 6, 9 … s, and the statistics on the screen at the
     /// end of each stretch.
     private static func run(
-        _ commands: [LiveCommand], over scenario: Scenario = Preset.maelstromGrid.scenario
+        _ commands: [ClusterCommand], over scenario: Scenario = NamedScenario.maelstromGrid.scenario
     ) -> (run: ClusterRun, statistics: [RunFigures]) {
         var run = ClusterRun(scenario)
         var statistics: [RunFigures] = []
@@ -79,16 +79,16 @@ struct MetricsTableTests {
             workload.stable-latencies.1,propagation.incomplete-count,value-size,round-trip,\
             bandwidth,link-bandwidth,retransmit-mult,graft-after,durable,tcp,rest,\
             probe-interval,probe-timeout,suspicion-mult,indirect-checks,lifeguard,stall,probes,\
-            legacy-memberlist,rejoin-interval,dead-gossip-time,until-converged,round-interval,\
+            rejoin-interval,dead-gossip-time,until-converged,round-interval,\
             rumor-counter,gossip-peers,strict-rounds,topology-format,link-latency,\
-            protocol,set,legacy-convergence,\
+            protocol,set,\
             propagation.delivery-latencies.mean,propagation.delivery-latencies.0,\
             propagation.delivery-latencies.0.5,propagation.delivery-latencies.0.95,\
             propagation.delivery-latencies.0.99,propagation.delivery-latencies.1,\
             propagation.duplicates-per-node,value-interval,warm-up,d,d-low,d-high,d-out,\
             heartbeat-interval,prune-backoff,d-lazy,gossip-factor,mcache-len,mcache-gossip,\
             idontwant,idontwant-threshold,validation,flood-publish,flood-publish-limit,\
-            silent-nodes,retry-interval,batch-clock,legacy-restarts,legacy-copying,hand-off
+            silent-nodes,retry-interval,batch-clock,hand-off
             """
         #expect(header == expected)
         let options = Scenario().settingValues.map(\.name)
@@ -117,7 +117,7 @@ struct MetricsTableTests {
     @Test(.needsOptimizedEngine)
     func aRaceHasTheRowsOfBothClusters() {
         let (run, _) = Self.run([.change(.rate(20))])
-        let (other, _) = Self.run([.change(.rate(20))], over: Preset.blogHeap.scenario)
+        let (other, _) = Self.run([.change(.rate(20))], over: NamedScenario.blogHeap.scenario)
         let table = MetricsTable([run.stretches, other.stretches], names: ["grid", "heap"])
         let rows = Self.rows(table.text)
         #expect(rows.map { $0["contender"] } == ["grid", "grid", "heap", "heap"])

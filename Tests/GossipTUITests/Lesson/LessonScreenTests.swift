@@ -183,7 +183,7 @@ import Text
             if picture.contains("hop  ms new") { continue }
             let sceneCount = scenes.count
             // A heap also names nodes in the labels of its links.
-            let hasLabels = scenes.contains { $0.scenario.overlay.hasLinksOutsideTree }
+            let hasLabels = scenes.contains { $0.scenario.topology.hasLinksOutsideTree }
             for node in 0..<25 {
                 let count = words.count { $0 == "n\(node)" }
                 #expect(

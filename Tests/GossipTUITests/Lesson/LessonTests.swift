@@ -56,7 +56,7 @@ import Testing
         while run.now < .zero + .milliseconds(299) { _ = run.step(.event) }
         while run.history.entries.isEmpty, run.now < .zero + .seconds(1) { _ = run.step(.event) }
         #expect(run.now == .zero + .milliseconds(300))
-        #expect(run.history.entries.map(\.liveCommand) == scene.cues.map(\.command))
+        #expect(run.history.entries.map(\.command) == scene.cues.map(\.command))
     }
 
     @Test func aCommandThatASceneHasTwiceRunsTwice() throws {
@@ -74,7 +74,7 @@ import Testing
         run.seek(to: .zero + .milliseconds(400))
         run.apply(.change(.rate(1)))
         run.advance(to: .zero + .seconds(3))
-        let cued = run.history.entries.filter { $0.liveCommand != .change(.rate(1)) }
+        let cued = run.history.entries.filter { $0.command != .change(.rate(1)) }
         #expect(cued.count == 3 && cued.map(\.moment.instant) == scene.cues.map(\.instant))
     }
 }

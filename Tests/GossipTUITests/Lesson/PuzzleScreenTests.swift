@@ -71,7 +71,7 @@ import Testing
         }
         #expect(room.state.notice.text?.contains("this puzzle lets you change only links") == true)
         #expect(room.moves == "link n0 n24" && !room.state.input.popup.isOpen)
-        #expect(room.player.clusters.first.scenario.overlay.name == "grid+n0-n24")
+        #expect(room.player.clusters.first.scenario.topology.name == "grid+n0-n24")
     }
 
     @Test func `Drags and keys drop messages, and clicks crash nodes`() throws {

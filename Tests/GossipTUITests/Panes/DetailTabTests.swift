@@ -6,7 +6,7 @@ import Testing
 
 /// The tabs for the log, the load and the path of a value.
 @Suite struct DetailTabTests {
-    private func entry(_ event: RunEvent, at milliseconds: Int64) -> NumberedEvent {
+    private func entry(_ event: TraceEvent, at milliseconds: Int64) -> NumberedEvent {
         NumberedEvent(
             number: Int(milliseconds), instant: Instant(microseconds: milliseconds * 1_000),
             event: event)

@@ -6,11 +6,11 @@ extension ParetoSearch {
     /// Returns the front of combinations with these metrics: the latency in milliseconds, and the
     /// messages per operation.
     static func example(
-        _ statistics: [(Overlay, batch: Int64, latency: Double, messages: Double)]
+        _ statistics: [(ClusterTopology, batch: Int64, latency: Double, messages: Double)]
     ) -> ParetoSearch {
         let combinations = statistics.map { topology, batch, latency, messages in
             var scenario = Scenario()
-            scenario.overlay = topology
+            scenario.topology = topology
             if batch > 0 {
                 scenario.broadcastProtocol.batching = .every(
                     .milliseconds(batch), sendsEmpty: false)
@@ -18,8 +18,10 @@ extension ParetoSearch {
             let outcome = RunOutcome(seed: 1, digest: 0, isValid: true) { metric in
                 switch metric {
                 case .messagesPerOperation: messages
-                case .stable(let share): latency * share
-                default: nil
+                default:
+                    Quantiles<Int>.shares.first { metric == .stableLatency($0) }.map {
+                        latency * $0
+                    }
                 }
             }
             return SweepReport.Combination(scenario: scenario, outcomes: [outcome])

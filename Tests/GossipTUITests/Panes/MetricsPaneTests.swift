@@ -110,8 +110,8 @@ import Testing
     // MARK: Moving to another topology
 
     @Test func `Nodes move from their places in one topology to those in another`() {
-        let grid = ClusterLayout(overlay: .grid, nodeCount: 25, columns: 60, rows: 20)
-        let ring = ClusterLayout(overlay: .ring, nodeCount: 25, columns: 60, rows: 20)
+        let grid = ClusterLayout(topology: .grid, nodeCount: 25, columns: 60, rows: 20)
+        let ring = ClusterLayout(topology: .ring, nodeCount: 25, columns: 60, rows: 20)
         func at(_ share: Double) -> [Point] {
             ring.interpolated(LayoutTransition(from: .grid, progress: share), columns: 60, rows: 20)
                 .positions

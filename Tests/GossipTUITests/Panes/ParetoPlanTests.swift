@@ -71,7 +71,7 @@ import Testing
 
     @Test func `The challenge's combinations are for its cluster alone`() throws {
         #expect(ParetoPlan(for: Scenario()).isForChallenge)
-        #expect(ParetoPlan.challenge.appliesTo(Preset.blogHeap.scenario))
+        #expect(ParetoPlan.challenge.appliesTo(NamedScenario.blogHeap.scenario))
         var lossy = Scenario()
         lossy.network.loss = 0.1
         let wan = try #require(NamedScenario.named("memberlist-wan"))

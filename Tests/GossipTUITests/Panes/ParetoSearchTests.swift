@@ -90,8 +90,9 @@ import Testing
                     switch metric {
                     case .messagesPerOperation:
                         isOwn ? 500 : 1_000 / pace * Double(spreading.rule.fanout ?? 0)
-                    case .propagation(let share): 4 * pace * share
-                    default: 1
+                    default:
+                        Quantiles<Int>.shares.first { metric == .latency($0) }.map { 4 * pace * $0 }
+                            ?? 1
                     }
                 }
             })

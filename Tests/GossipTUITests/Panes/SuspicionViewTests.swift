@@ -40,7 +40,7 @@ struct SuspicionViewTests {
         let other = NodeID(1)
         run.apply(.strike(.kill(.nodes(.nodes(NodeSet([other]))))))
         run.apply(.strike(.kill(.nodes(.nodes(Self.victim)))))
-        run.apply(LiveCommand.restart(other))
+        run.apply(ClusterCommand.restart(other))
         #expect(Self.screen(run).contains("n7 is down. Nobody has noticed."))
     }
 

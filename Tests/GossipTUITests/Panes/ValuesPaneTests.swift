@@ -111,7 +111,7 @@ import Testing
 
     @Test func `The ranges agree with every value under load, a partition and a restart`() {
         var run = WatchedRun(Scenario())
-        let commands: [LiveCommand] = [
+        let commands: [ClusterCommand] = [
             .partition(.majority), .strike(.kill(.nodes(.nodes(NodeSet([NodeID(7)]))))),
             .restart(NodeID(7)), .heal,
         ]

@@ -43,7 +43,7 @@ import Text
 
     @Test func `A topology whose links are not used is not named`() {
         let line = Self.header(120) {
-            $0.run.cluster.snapshot.scenario.broadcastProtocol.dissemination = .infectAndDie(
+            $0.run.cluster.snapshot.scenario.broadcastProtocol.rule = .infectAndDie(
                 fanout: 3)
         }
         #expect(line.hasPrefix(" GossipTUI  fan-out 3 · "))
@@ -132,9 +132,9 @@ import Text
             change(&scenario.broadcastProtocol)
             return scenario.words[index]
         }
-        #expect(part(1) { $0.dissemination = .none } == "no dissemination")
+        #expect(part(1) { $0.rule = .antiEntropyOnly } == "no dissemination")
         #expect(
-            part(1) { $0.dissemination = .infectAndDie(fanout: 3) } == "fan-out 3")
+            part(1) { $0.rule = .infectAndDie(fanout: 3) } == "fan-out 3")
         let words: [(AntiEntropy.Mode, AntiEntropy.Clock, String)] = [
             (.pull, .periodic, "pull from 2 peers every 5 s"),
             (.pushPull, .poisson, "push-pull with 2 peers about every 5 s"),

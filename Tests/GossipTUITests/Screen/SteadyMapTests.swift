@@ -38,7 +38,7 @@ struct SteadyMapTests {
             ScreenGeometry(state: player.state).clusterLayout
         )
         player.type("link n0 n24")
-        #expect(player.state.run.cluster.snapshot.overlay.name == "grid+n0-n24")
+        #expect(player.state.run.cluster.snapshot.topology.name == "grid+n0-n24")
         #expect(
             ScreenGeometry(state: player.state).clusterArea == picture
                 && ScreenGeometry(state: player.state).clusterLayout == layout)

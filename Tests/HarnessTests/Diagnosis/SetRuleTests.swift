@@ -99,7 +99,7 @@ import Workloads
     // MARK: Values that do not get through
 
     private func onALine(forwarding isForwarded: @escaping (Int) -> Bool) throws -> ScriptedRun {
-        try .broadcast(nodeCount: 4, { $0.overlay = .line }) { node in
+        try .broadcast(nodeCount: 4, { $0.topology = .line }) { node in
             let values = KnownValues(of: node)
             node.on("new") { values.learn($0["val"].number, from: $0.source) }
             values.onNewValue = { value, source in

@@ -5,8 +5,8 @@ import Testing
 
 /// The steps of real nodes, without nodes.
 @Suite struct PaceTests {
-    private static let news = RunEvent.learned(NodeID(1), ValueID(0), from: NodeID(0))
-    private static let other = RunEvent.entered(.recovering)
+    private static let news = TraceEvent.learned(NodeID(1), ValueID(0), from: NodeID(0))
+    private static let other = TraceEvent.entered(.recovering)
 
     private func moment(_ milliseconds: Int64) -> Instant { .zero + .milliseconds(milliseconds) }
 

@@ -10,7 +10,7 @@ struct ExchangeTests {
         _ mode: AntiEntropy.Mode = .push, holding values: [String] = []
     ) throws -> ServiceDriver {
         let spreading = BroadcastProtocol(
-            dissemination: .none, antiEntropy: AntiEntropy(mode, every: .seconds(1), fanout: 1))
+            .antiEntropyOnly, antiEntropy: AntiEntropy(mode, every: .seconds(1), fanout: 1))
         var driver = try ServiceDriver(nodeCount: 2, protocol: spreading)
         for value in values { _ = try driver.body(#""type":"broadcast","message":\#(value)"#) }
         return driver
@@ -108,7 +108,7 @@ struct ExchangeTests {
 
     @Test func `an infected node sends a value to random nodes, whatever the topology`() throws {
         var driver = try ServiceDriver(
-            nodeCount: 9, protocol: BroadcastProtocol(dissemination: .infectAndDie(fanout: 4)))
+            nodeCount: 9, protocol: BroadcastProtocol(.infectAndDie(fanout: 4)))
         let sent = try driver.body(#""type":"broadcast","message":1"#)
         #expect(Set(sent.map { $0["dest"] }).count == 4)
         #expect(sent.allSatisfy { $0["body"] == ["type": "gossip", "messages": [1]] })

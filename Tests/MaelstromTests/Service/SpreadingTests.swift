@@ -53,7 +53,7 @@ struct SpreadingTests {
     @Test func `the nodes of a graph are matched by name, or else by their order`() throws {
         let lists = [[1], [0, 2], [1]].map { $0.map(NodeID.init) }
         var settings = NodeSettings(seed: 1)
-        settings.overlay = Overlay(
+        settings.clusterTopology = ClusterTopology(
             TopologyGraph(neighbors: lists, names: ["a", "b", "c"]), name: "p")
         for (ids, expected) in [(#""b","c","a""#, ["a", "c"]), (#""b","x","y""#, ["x"])] {
             var driver = ServiceDriver(settings: settings)

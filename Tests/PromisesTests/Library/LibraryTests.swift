@@ -3,6 +3,8 @@ import Formats
 import Maelstrom
 import Testing
 
+@testable import LibraryClient
+
 /// The public interface offers the same protocols and topologies as the command line.
 @Suite struct LibraryTests {
     private static let batches = Batching.every(.milliseconds(50), sendsEmpty: false)
@@ -136,7 +138,6 @@ import Testing
     func aMaelstromNodeTakesTheTopology(topology: ClusterTopology) {
         var settings = NodeSettings(seed: 1)
         settings.clusterTopology = topology
-        #expect(settings.overlay?.name == topology.name)
         #expect(settings.clusterTopology == topology)
     }
 }

@@ -29,7 +29,7 @@ struct AddedNodePlacer {
     /// True for the cells on the straight lines of links, and for those of their labels.
     private var isOnLink: CellMap<Bool>
 
-    init(_ layout: ClusterLayout, of base: Overlay, in area: Rect) {
+    init(_ layout: ClusterLayout, of base: ClusterTopology, in area: Rect) {
         self.area = area
         boxes = layout.positions.indices.map(layout.area)
         isOnLink = CellMap(false, columns: area.columns, rows: area.rows)

@@ -68,7 +68,7 @@ extension ClusterLayout {
 
             let nodeCount = graph.nodeCount
             guard nodeCount <= maxNodeCount else { return false }
-            let degreeSum = graph.overlay.neighbors(nodeCount: nodeCount).joined().count
+            let degreeSum = graph.topology.neighbors(nodeCount: nodeCount).joined().count
             return degreeSum <= maxMeanDegree * nodeCount
         }
 
@@ -101,12 +101,13 @@ extension ClusterLayout {
     @TaskLocal package static var skipsSlowLayouts = false
 
     /// True if the thread must not wait, and the topology's layout is slow and not yet known.
-    static func shouldSkipSlowLayout(_ overlay: Overlay, nodeCount: Int) -> Bool {
+    static func shouldSkipSlowLayout(_ topology: ClusterTopology, nodeCount: Int) -> Bool {
         guard nodeCount >= minSlowNodeCount, nodeCount <= maxLaidOutNodeCount, skipsSlowLayouts,
-            overlay.base.outline == .free
+            topology.base.outline == .free
         else { return false }
         return !GraphPlacement.cache.contains(
-            GraphPlacement.Key(overlay: overlay.base, nodeCount: overlay.baseNodeCount ?? nodeCount)
+            GraphPlacement.Key(
+                topology: topology.base, nodeCount: topology.baseNodeCount ?? nodeCount)
         )
     }
 

@@ -15,10 +15,12 @@ extension ClusterLayout {
     private static let minRowsForMargins = 24
 
     /// Returns the layout of a topology with a fixed outline; nil if nodes of this size do not fit.
-    static func withFixedOutline(_ overlay: Overlay, nodeCount: Int, size: NodeSize, in area: Rect)
+    static func withFixedOutline(
+        _ topology: ClusterTopology, nodeCount: Int, size: NodeSize, in area: Rect
+    )
         -> ClusterLayout?
     {
-        let outline = overlay.outline
+        let outline = topology.outline
 
         // Give up early if the nodes alone would fill the picture. Only dots may do that.
         let nodeCells = nodeCount * size.columns * size.rows
@@ -29,7 +31,7 @@ extension ClusterLayout {
         region.prefersMargins = !size.hasValueSet || area.rows >= minRowsForMargins
         // A link that is not part of the tree, such as a heap's link back to the top, gets no line.
         // It is written as a `LinkLabel` below its leaf, which needs room.
-        region.hasLabels = size != .dot && overlay.hasLinksOutsideTree
+        region.hasLabels = size != .dot && topology.hasLinksOutsideTree
         let isRound = outline == .circle || outline == .star
         let layout = ClusterLayout(
             size: size, positions: region.positions(of: outline), isInRows: !isRound)
@@ -39,7 +41,7 @@ extension ClusterLayout {
             && layout.isLegible(as: outline, hasLabels: region.hasLabels, in: area)
 
         // A crowded ring has a second chance, along the edges of a rectangle.
-        if overlay == .ring, layout.prefersRectangularRing(ellipseFits: fits),
+        if topology == .ring, layout.prefersRectangularRing(ellipseFits: fits),
             let rectangle = ClusterLayout(rectangularRingIn: region)
         {
             return rectangle
@@ -60,7 +62,7 @@ extension ClusterLayout {
 
     // MARK: The gaps between nodes
 
-    private func requiredGap(in outline: Overlay.Outline) -> NodeGap {
+    private func requiredGap(in outline: ClusterTopology.Outline) -> NodeGap {
         if nodeSize.hasValueSet { return requiredGapOfValueSets(in: outline) }
         if nodeSize == .dot { return (columns: 0, rows: 0) }
 
@@ -75,7 +77,7 @@ extension ClusterLayout {
 
     /// Returns the gap for nodes with value sets. As a rule, they are worth their size only if the
     /// links stay long enough to watch messages move.
-    private func requiredGapOfValueSets(in outline: Overlay.Outline) -> NodeGap {
+    private func requiredGapOfValueSets(in outline: ClusterTopology.Outline) -> NodeGap {
         let roomForMessages: NodeGap = (columns: Self.messageColumns, rows: 2)
         let narrowGap: NodeGap = (columns: 1, rows: 1)
 
@@ -117,7 +119,9 @@ extension ClusterLayout {
 
     /// Returns true if the layout meets the further demands of its outline, besides the gaps.
     /// `hasLabels` is true if there are link labels below the leaves of a tree.
-    private func isLegible(as outline: Overlay.Outline, hasLabels: Bool, in area: Rect) -> Bool {
+    private func isLegible(as outline: ClusterTopology.Outline, hasLabels: Bool, in area: Rect)
+        -> Bool
+    {
         switch outline {
         case .tree(let arity):
             if hasLabels { return hasRoomForForksAndLabels(arity: arity, in: area) }

@@ -29,10 +29,10 @@ extension ClusterLayout {
             if startColumnCount < 1 || startRowCount < 1 { return nil }
         }
 
-        func positions(of outline: Overlay.Outline) -> [Point] {
+        func positions(of outline: ClusterTopology.Outline) -> [Point] {
             let points =
                 switch outline {
-                case .square: inRows(of: Overlay.gridSide(nodeCount: nodeCount))
+                case .square: inRows(of: ClusterTopology.gridSide(nodeCount: nodeCount))
                 case .line: serpentine()
                 case .tree(let arity): tree(arity: arity)
                 case .star: [center] + ellipse(of: nodeCount - 1)

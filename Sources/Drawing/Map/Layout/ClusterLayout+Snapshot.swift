@@ -24,26 +24,26 @@ extension ClusterLayout {
 
     /// The parts of a snapshot and of the screen that decide the layout.
     private struct Key: Equatable {
-        private let overlay: Overlay
+        private let topology: ClusterTopology
         private let neighbors: [[NodeID]]
         private let center: NodeID?
         private let names: NodeNames
         private let latencyMap: LatencyMap?
         private let serviceCount: Int
-        private let valuesIgnoreOverlayLinks: Bool
+        private let valuesIgnoreTopology: Bool
         private let hasValues: Bool
         private let options: Options
         private let bounds: Rect
 
         init(_ snapshot: ClusterSnapshot, bounds: Rect, options: Options) {
             self.options = options
-            overlay = snapshot.drawnOverlay
+            topology = snapshot.drawnTopology
             neighbors = snapshot.mapLinks
             center = snapshot.protocolState.center
             names = snapshot.names
             latencyMap = snapshot.scenario.network.latencyMap
             serviceCount = snapshot.services.count
-            valuesIgnoreOverlayLinks = snapshot.valuesIgnoreOverlayLinks
+            valuesIgnoreTopology = snapshot.valuesIgnoreTopology
             hasValues = snapshot.hasSpreadingWorkload
             self.bounds = bounds
         }
@@ -62,7 +62,7 @@ extension ClusterLayout {
         let nodeCount = snapshot.neighbors.count
         // While another thread lays out a large graph, a territory stands in for it. The stand-in
         // must not be cached, or later frames would find it in place of the real layout.
-        guard !Self.shouldSkipSlowLayout(snapshot.drawnOverlay, nodeCount: nodeCount) else {
+        guard !Self.shouldSkipSlowLayout(snapshot.drawnTopology, nodeCount: nodeCount) else {
             self.init(
                 territoryOf: nodeCount, in: Rect(columns: max(1, columns), rows: max(1, rows)))
             return
@@ -133,7 +133,7 @@ extension ClusterLayout {
     ) -> ClusterLayout {
         let nodeCount = snapshot.neighbors.count
         var layout = ClusterLayout(
-            overlay: snapshot.drawnOverlay, nodeCount: nodeCount, columns: columns, rows: rows,
+            topology: snapshot.drawnTopology, nodeCount: nodeCount, columns: columns, rows: rows,
             content: NodeContent(snapshot, hasOnlyNames: options.hasOnlyNames))
 
         if layout.isTerritory, options.isSideBySide {

@@ -3,7 +3,7 @@ import Text
 
 /// The search for the largest nodes with which a topology fits into a picture.
 ///
-/// For each size of node, from large to small, the unedited topology, `overlay.base`, is laid out,
+/// For each size of node, from large to small, the unedited topology, `topology.base`, is laid out,
 /// and an `EditApplier` then tries to add the edits to that layout. The first success is the
 /// result.
 extension ClusterLayout {
@@ -61,37 +61,37 @@ extension ClusterLayout {
     ///
     /// Positions depend on nothing that changes during a run, so that nodes do not jump.
     package init(
-        overlay: Overlay, nodeCount: Int, columns: Int, rows: Int,
+        topology: ClusterTopology, nodeCount: Int, columns: Int, rows: Int,
         content: NodeContent = NodeContent()
     ) {
         let area = Rect(columns: max(1, columns), rows: max(1, rows))
         // A topology may require a certain number of nodes, while a real cluster has another
         // number. Those nodes are drawn as a ring.
-        let matchesTopology = (overlay.requiredNodeCount ?? nodeCount) == nodeCount
-        let overlay = matchesTopology ? overlay : .ring
+        let matchesTopology = (topology.requiredNodeCount ?? nodeCount) == nodeCount
+        let topology = matchesTopology ? topology : .ring
 
-        let layout = Self.largestFitting(overlay, nodeCount: nodeCount, content: content, in: area)
+        let layout = Self.largestFitting(topology, nodeCount: nodeCount, content: content, in: area)
         self = layout ?? ClusterLayout(territoryOf: nodeCount, in: area)
     }
 
     private static func largestFitting(
-        _ overlay: Overlay, nodeCount: Int, content: NodeContent, in area: Rect
+        _ topology: ClusterTopology, nodeCount: Int, content: NodeContent, in area: Rect
     ) -> ClusterLayout? {
         // `baseNodeCount` is nil if the topology takes the size of the cluster.
-        let uneditedCount = overlay.baseNodeCount ?? nodeCount
+        let uneditedCount = topology.baseNodeCount ?? nodeCount
         let sizes = content.sizes(nodeCount: uneditedCount, in: area)
-        if overlay.base.outline == .free {
-            return largestFree(overlay, uneditedCount: uneditedCount, sizes: sizes, in: area)
+        if topology.base.outline == .free {
+            return largestFree(topology, uneditedCount: uneditedCount, sizes: sizes, in: area)
         }
-        return largestFixed(overlay, uneditedCount: uneditedCount, sizes: sizes, in: area)
+        return largestFixed(topology, uneditedCount: uneditedCount, sizes: sizes, in: area)
     }
 
     /// Lays out a topology with a free outline, whose nodes can differ in width.
     private static func largestFree(
-        _ overlay: Overlay, uneditedCount: Int, sizes: [NodeSize], in area: Rect
+        _ topology: ClusterTopology, uneditedCount: Int, sizes: [NodeSize], in area: Rect
     ) -> ClusterLayout? {
-        let uneditedGraph = GraphPlacement.Key(overlay: overlay.base, nodeCount: uneditedCount)
-        var applier = EditApplier(overlay: overlay, area: area)
+        let uneditedGraph = GraphPlacement.Key(topology: topology.base, nodeCount: uneditedCount)
+        var applier = EditApplier(topology: topology, area: area)
         for form in NodeForm.all(sizes: sizes, graph: uneditedGraph) {
             let uneditedLayout = withFreeOutline(uneditedGraph, as: form, in: area)
             guard let uneditedLayout else { continue }
@@ -103,16 +103,16 @@ extension ClusterLayout {
     /// Lays out a topology with a fixed outline, whose nodes have one size. The last resort is a
     /// dot, except in a grid, which becomes a territory instead.
     private static func largestFixed(
-        _ overlay: Overlay, uneditedCount: Int, sizes: [NodeSize], in area: Rect
+        _ topology: ClusterTopology, uneditedCount: Int, sizes: [NodeSize], in area: Rect
     ) -> ClusterLayout? {
-        let uneditedOverlay = overlay.base
-        let isGrid = uneditedOverlay.outline == .square
+        let uneditedTopology = topology.base
+        let isGrid = uneditedTopology.outline == .square
         if isGrid, uneditedCount > maxNamedGridNodeCount { return nil }
 
-        var applier = EditApplier(overlay: overlay, area: area)
+        var applier = EditApplier(topology: topology, area: area)
         for size in isGrid ? sizes : sizes + [.dot] {
             let uneditedLayout = withFixedOutline(
-                uneditedOverlay, nodeCount: uneditedCount, size: size, in: area)
+                uneditedTopology, nodeCount: uneditedCount, size: size, in: area)
             guard let uneditedLayout else { continue }
             if let layout = applier.tryEdits(on: uneditedLayout, form: nil) { return layout }
         }

@@ -237,15 +237,15 @@ package struct ClusterLayout: Hashable, Sendable {
     package init(before transition: LayoutTransition, nodeCount: Int, columns: Int, rows: Int) {
         let bounds = Rect(columns: columns, rows: rows)
         self = Self.animationStarts.value(
-            for: AnimationStart(overlay: transition.from, nodeCount: nodeCount, bounds: bounds)
+            for: AnimationStart(topology: transition.from, nodeCount: nodeCount, bounds: bounds)
         ) {
             ClusterLayout(
-                overlay: transition.from, nodeCount: nodeCount, columns: columns, rows: rows)
+                topology: transition.from, nodeCount: nodeCount, columns: columns, rows: rows)
         }
     }
 
     private struct AnimationStart: Equatable {
-        let overlay: Overlay
+        let topology: ClusterTopology
         let nodeCount: Int
         let bounds: Rect
     }

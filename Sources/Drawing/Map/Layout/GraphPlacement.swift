@@ -5,7 +5,7 @@ import GraphLayout
 struct GraphPlacement: Sendable {
     struct Key: Equatable {
         /// A topology without edits.
-        let overlay: Overlay
+        let topology: ClusterTopology
         let nodeCount: Int
     }
 
@@ -24,7 +24,7 @@ struct GraphPlacement: Sendable {
     }
 
     private init(_ key: Key) {
-        let source = key.overlay.graph(nodeCount: key.nodeCount)
+        let source = key.topology.graph(nodeCount: key.nodeCount)
         self.key = key
         graph = LayoutGraph(source)
 
@@ -40,7 +40,7 @@ struct GraphPlacement: Sendable {
         points = graph.points(keeping: given)
 
         labels = (0..<source.nodeCount).map { index in
-            let name = key.overlay.nodeNames[NodeID(index)]
+            let name = key.topology.nodeNames[NodeID(index)]
             let label = source.labels.isEmpty ? nil : source.labels[index]
             guard let label, !label.isEmpty, label != name else { return name }
             return "\(label) \(name)"

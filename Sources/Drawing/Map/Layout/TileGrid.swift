@@ -18,7 +18,7 @@ struct TileGrid: Territory, Equatable {
     /// Divides a picture of this size or, if `isSquare`, a part in its middle that looks square.
     init(nodeCount: Int, columns: Int, rows: Int, isSquare: Bool = false) {
         self.nodeCount = nodeCount
-        nodeColumns = Overlay.gridSide(nodeCount: nodeCount)
+        nodeColumns = ClusterTopology.gridSide(nodeCount: nodeCount)
 
         var width = columns
         if isSquare {

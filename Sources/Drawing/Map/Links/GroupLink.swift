@@ -114,7 +114,7 @@ struct GroupLink: Hashable {
     ) -> Int {
         // Assume that any two nodes may talk if no links are shown, as for a protocol that picks
         // peers at random, or if the topology is `.total`, which links all pairs.
-        let mayAllPairsTalk = !snapshot.showsLinks || snapshot.drawnOverlay == .total
+        let mayAllPairsTalk = !snapshot.showsLinks || snapshot.drawnTopology == .total
         if mayAllPairsTalk { return one.count * other.count }
 
         func arcCount(from sources: NodeSet, to destinations: NodeSet) -> Int {

@@ -21,7 +21,7 @@ struct MarkedNodeName {
 
     init(of node: NodeID, in layout: ClusterLayout, of pane: ClusterPane) {
         fullName = layout.labels.isEmpty ? pane.snapshot.names[node] : layout.labels[node.index]
-        number = pane.snapshot.overlay.editNumber(of: node)
+        number = pane.snapshot.topology.editNumber(of: node)
     }
 
     /// Writes the name, centred, into `row` of the box `area`. `symbol` is nil if the box has none.

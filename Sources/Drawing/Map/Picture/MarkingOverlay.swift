@@ -125,7 +125,7 @@ struct MarkingOverlay {
         // Partitions, outages and the selection stay visible. Their cells are known by their style.
         let keptStyles: [Style] = [.cut, .crashed, .paused, .selected]
         // If the nodes are wide and in colour, a symbol in each node's middle column is enough.
-        let nodesPerRow = Overlay.gridSide(nodeCount: layout.positions.count)
+        let nodesPerRow = ClusterTopology.gridSide(nodeCount: layout.positions.count)
         let hasWideNodes = canvas.columns >= 2 * nodesPerRow
         let hasSymbolsOnlyInMiddle = hasAllColors && hasWideNodes
 

@@ -71,7 +71,7 @@ package struct MembershipOverlay {
         guard columns == minColumnsForName else {
             return pane.snapshot.names[node].shortened(to: columns)
         }
-        return "\(pane.snapshot.overlay.editNumber(of: node))"
+        return "\(pane.snapshot.topology.editNumber(of: node))"
     }
 
     func draw(on canvas: inout Canvas, layout: ClusterLayout, of pane: ClusterPane) {

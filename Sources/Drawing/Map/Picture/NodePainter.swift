@@ -170,7 +170,7 @@ struct NodePainter {
         guard scene.layout.labels.isEmpty else { return scene.layout.labels[node.index] }
         let hasRoomOnlyForNumber = columns == 2
         if hasRoomOnlyForNumber {
-            return "\(scene.snapshot.overlay.editNumber(of: node))"  // 12 for n12
+            return "\(scene.snapshot.topology.editNumber(of: node))"  // 12 for n12
         }
         return scene.snapshot.names[node].shortened(to: columns)
     }

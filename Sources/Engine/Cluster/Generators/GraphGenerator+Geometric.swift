@@ -53,7 +53,7 @@ extension GraphGenerator {
         -> TopologyGraph
     {
         // A tiny radius would allow far more cells than points, so use at most about one per point.
-        let maxCellsPerSide = Overlay.gridSide(nodeCount: points.count)
+        let maxCellsPerSide = ClusterTopology.gridSide(nodeCount: points.count)
         let cellsPerSide = max(1, min(unitsPerSide / radius, maxCellsPerSide))
 
         // The nodes so far in each cell, row by row. A node meets only earlier nodes, so each pair

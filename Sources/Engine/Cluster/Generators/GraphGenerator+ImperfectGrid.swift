@@ -8,20 +8,20 @@ extension GraphGenerator {
     static let imperfectLine = imperfect(.line, name: "imperfect-line", synonyms: ["impline"])
 
     static let imperfectGrid3D = imperfect(
-        grid3D.overlay(), name: "imperfect-grid3d",
+        grid3D.topology(), name: "imperfect-grid3d",
         synonyms: ["imp3d", "imp3dgrid", "imperfect3d", "imperfect3dgrid"])
 
     static let imperfectHoneycomb = imperfect(
-        honeycomb.overlay(), name: "imperfect-honeycomb",
+        honeycomb.topology(), name: "imperfect-honeycomb",
         synonyms: ["randhoneycomb", "randomhoneycomb", "honeycombrand", "honeycombrandom"])
 
     /// Returns the generator that adds to `lattice` a random matching: it pairs nodes that are not
     /// linked yet, and links each pair. A few nodes may be left without a partner.
     private static func imperfect(
-        _ lattice: Overlay, name: String, synonyms: [String]
+        _ lattice: ClusterTopology, name: String, synonyms: [String]
     ) -> GraphGenerator {
         // Only a lattice that is drawn as a square, such as the honeycomb, keeps its layout.
-        let outline: Overlay.Outline = lattice.outline == .square ? .square : .free
+        let outline: ClusterTopology.Outline = lattice.outline == .square ? .square : .free
         return GraphGenerator(name: name, synonyms: synonyms, isRandom: true, outline: outline) {
             nodeCount, _, random in
             var builder = UndirectedGraph(neighbors: lattice.neighbors(nodeCount: nodeCount))

@@ -6,7 +6,7 @@ extension GraphGenerator {
         name: "torus", synonyms: ["torus2d", "2dtorus", "sphere", "torusgrid"], outline: .square
     ) {
         nodeCount, _, _ in
-        let side = Overlay.gridSide(nodeCount: nodeCount)
+        let side = ClusterTopology.gridSide(nodeCount: nodeCount)
         var builder = UndirectedGraph(nodeCount: nodeCount)
         for node in 0..<nodeCount {
             let column = node % side
@@ -67,7 +67,7 @@ extension GraphGenerator {
     ///         │
     ///     6 ─ 7 ─ 8
     static let honeycomb = GraphGenerator(name: "honeycomb", outline: .square) { nodeCount, _, _ in
-        let side = Overlay.gridSide(nodeCount: nodeCount)
+        let side = ClusterTopology.gridSide(nodeCount: nodeCount)
         var builder = UndirectedGraph(nodeCount: nodeCount)
         for node in 0..<nodeCount {
             let (row, column) = node.quotientAndRemainder(dividingBy: side)

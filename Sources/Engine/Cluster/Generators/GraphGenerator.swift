@@ -3,7 +3,7 @@ import Text
 /// A family of undirected graphs, such as `small-world`.
 ///
 /// Users write the name of a generator with its arguments, as in `small-world:4:0.1`. That makes an
-/// `Overlay`, which calls `generate` when it needs the links for some number of nodes.
+/// `ClusterTopology`, which calls `generate` when it needs the links for some number of nodes.
 ///
 /// To add one, define it in an extension and list it in `all` or `variants`. A generator must serve
 /// any number of nodes up to its `largestNodeCount`, and give the same graph on every platform. Its
@@ -56,7 +56,7 @@ package struct GraphGenerator: Hashable, Sendable {
     var parameters: [Parameter] = []
     /// True if the links depend on the seed.
     var isRandom = false
-    var outline = Overlay.Outline.free
+    var outline = ClusterTopology.Outline.free
     /// Returns the largest number of nodes, so that the links fit into memory.
     var largestNodeCount: @Sendable (_ arguments: [Double]) -> Int = { _ in .max }
     /// Returns the graph. `arguments` has a value for each parameter, in order. A parameter
@@ -99,7 +99,7 @@ package struct GraphGenerator: Hashable, Sendable {
         ([name] + arguments.map(text(of:))).joined(separator: ":")
     }
 
-    func overlay(_ given: [Double] = []) -> Overlay {
+    func topology(_ given: [Double] = []) -> ClusterTopology {
         for (parameter, value) in zip(parameters, given) {
             precondition(
                 parameter.accepts(value),
@@ -107,7 +107,7 @@ package struct GraphGenerator: Hashable, Sendable {
         }
 
         let arguments = given + parameters.dropFirst(given.count).compactMap(\.defaultValue)
-        return Overlay(source: .generator(self, arguments: arguments))
+        return ClusterTopology(source: .generator(self, arguments: arguments))
     }
 }
 
@@ -116,9 +116,10 @@ private func text(of number: Double) -> String {
     Int(exactly: number).map { "\($0)" } ?? "\(number)"
 }
 
-extension Overlay {
+extension ClusterTopology {
     /// Returns the generated topology that `text` names, such as `random-regular:4`.
-    package static func generated(_ text: String) throws(GraphGenerator.Failure) -> Overlay {
+    package static func generated(_ text: String) throws(GraphGenerator.Failure) -> ClusterTopology
+    {
         let words = text.split(separator: ":", omittingEmptySubsequences: false)
         let name = words[0]
         let argumentWords = words.dropFirst()
@@ -139,6 +140,6 @@ extension Overlay {
             }
             arguments.append(value)
         }
-        return generator.overlay(arguments)
+        return generator.topology(arguments)
     }
 }

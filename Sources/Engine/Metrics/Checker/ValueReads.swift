@@ -3,32 +3,32 @@
 ///
 /// * with `recordAbsence` when the node learns the value, since that read was its last without it;
 /// * with `recordLatestReads` when the node crashes, or when verdicts are needed.
-public struct ValueReads: Sendable {
+package struct ValueReads: Sendable {
     /// A completed read.
-    public struct Read: Hashable, Sendable {
+    package struct Read: Hashable, Sendable {
         /// The node that was asked.
-        public let node: NodeID
+        package let node: NodeID
         /// The time of the request.
-        public let invokedAt: Instant
+        package let invokedAt: Instant
         /// The time of the reply, which showed the values that the node held then.
-        public let completedAt: Instant
+        package let completedAt: Instant
         /// The history indices of the request and the reply.
         let invocation: Int32
         let completion: Int32
     }
 
     /// The event by which a value became known to clients.
-    public struct Knowledge: Hashable, Sendable {
+    package struct Knowledge: Hashable, Sendable {
         /// The time of that event.
-        public let at: Instant
+        package let at: Instant
         /// The node whose read showed the value; nil if the broadcast completed first.
-        public let reader: NodeID?
+        package let reader: NodeID?
         /// The history index of the event.
         fileprivate let completion: Int32
     }
 
     /// Maelstrom's verdict on a value.
-    public enum Verdict: Hashable, Sendable {
+    package enum Verdict: Hashable, Sendable {
         /// Every read from some point on showed the value. The stable latency runs from when the
         /// value became known until the last read without it was invoked.
         case stable(TimeSpan)
@@ -39,11 +39,11 @@ public struct ValueReads: Sendable {
     }
 
     /// The event by which the value became known; nil before.
-    public private(set) var known: Knowledge?
+    package private(set) var known: Knowledge?
     /// The read without the value that was invoked last; nil if there is none.
-    public private(set) var lastAbsent: Read?
+    package private(set) var lastAbsent: Read?
     /// The read with the value that was invoked last; nil if there is none.
-    public private(set) var lastPresent: Read?
+    package private(set) var lastPresent: Read?
     /// The history index at which a client invoked the broadcast of the value.
     private let broadcastIndex: Int32
 
@@ -62,7 +62,7 @@ public struct ValueReads: Sendable {
     private static var beforeAllEvents: Int32 { -1 }
 
     /// Maelstrom's verdict at this moment.
-    public var verdict: Verdict {
+    package var verdict: Verdict {
         let isInLastRead = lastPresentIndex > lastAbsentIndex
         if isInLastRead { return .stable(stableLatency) }
 

@@ -27,7 +27,7 @@ package struct Disturbances: Hashable, Sendable {
         self.longestSeparation = longestSeparation
     }
 
-    mutating func record(_ event: RunEvent, at instant: Instant) {
+    mutating func record(_ event: TraceEvent, at instant: Instant) {
         switch event {
         case .changed: hasChanges = true
         case .cut(let links):

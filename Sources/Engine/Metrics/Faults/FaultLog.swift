@@ -100,7 +100,7 @@ package struct FaultLog: Sendable {
 
     /// Records a cut, a change of nodes or a dropped message, and ignores other events. A drop is
     /// only recorded for the values for which `trackDrops` has made room.
-    mutating func record(_ event: RunEvent, at instant: Instant) {
+    mutating func record(_ event: TraceEvent, at instant: Instant) {
         switch event {
         case .cut(let links):
             // The new set of blocked links replaces the previous set.

@@ -64,7 +64,7 @@ package struct FaultSpans: Hashable, Sendable {
     mutating func removeEnded() { all.removeAll { !$0.isActive } }
 
     /// Records an event. Returns nil if it neither begins nor ends a fault.
-    mutating func record(_ event: RunEvent, at instant: Instant) -> Change? {
+    mutating func record(_ event: TraceEvent, at instant: Instant) -> Change? {
         switch event {
         case .cut(let links): return recordCut(of: links, at: instant)
         case .nodes(let nodes, let change): return record(change, of: nodes, at: instant)

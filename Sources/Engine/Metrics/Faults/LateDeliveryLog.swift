@@ -97,7 +97,7 @@ struct LateDeliveryLog: Sendable {
 
     /// Records the start or the end of a cut, a clog or a node's outage, and ignores other events.
     /// For a crash or a restart, update `ledger` first.
-    mutating func record(_ event: RunEvent, at instant: Instant, _ ledger: SpreadLedger) {
+    mutating func record(_ event: TraceEvent, at instant: Instant, _ ledger: SpreadLedger) {
         let previousObstacles = obstacles
         switch event {
         case .cut(let links): obstacles.cuts = links

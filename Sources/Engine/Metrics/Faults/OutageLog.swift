@@ -3,17 +3,17 @@
 ///
 /// The journey does not blame an outage that ended before the value was broadcast. So until the
 /// broadcast, the journey passes `keepsPast: false`, and the log forgets each outage when it ends.
-public struct OutageLog: Hashable, Sendable {
+package struct OutageLog: Hashable, Sendable {
     /// A period during which a node was paused or down.
-    public struct Outage: Hashable, Sendable {
+    package struct Outage: Hashable, Sendable {
         /// The node.
-        public let node: NodeID
+        package let node: NodeID
         /// The node's state, paused or down.
-        public let state: NodeState
+        package let state: NodeState
         /// The start of the outage.
-        public let start: Instant
+        package let start: Instant
         /// The end of the outage; nil while it lasts.
-        public fileprivate(set) var end: Instant?
+        package fileprivate(set) var end: Instant?
     }
 
     /// The outages that are over and were not forgotten, in the order in which they ended.
@@ -26,7 +26,7 @@ public struct OutageLog: Hashable, Sendable {
     }
 
     /// Returns the outages of `node` that overlap the time from `start` to `end`, in order.
-    public func outages(of node: NodeID, from start: Instant, to end: Instant) -> [Outage] {
+    package func outages(of node: NodeID, from start: Instant, to end: Instant) -> [Outage] {
         var outages = past.filter { $0.node == node }
         if let present = current[node.index] { outages.append(present) }
         return outages.filter { outage in
@@ -36,7 +36,7 @@ public struct OutageLog: Hashable, Sendable {
     }
 
     /// The nodes that are down. O(nodes).
-    public var downNodes: NodeSet {
+    package var downNodes: NodeSet {
         NodeSet(current.lazy.compactMap { $0 }.filter { $0.state == .down }.map(\.node))
     }
 

@@ -70,7 +70,7 @@ struct GroupMeasurements: Sendable {
             groups: groups, traffic: traffic, sharesNodesEvenly: division.areEven)
     }
 
-    mutating func fold(_ event: RunEvent, at instant: Instant) {
+    mutating func fold(_ event: TraceEvent, at instant: Instant) {
         // 1. Record deliveries and crashes. A crash needs the values that the nodes held, which
         // `measurements` forgets in step 2.
         switch event {

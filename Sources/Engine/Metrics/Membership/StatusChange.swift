@@ -22,7 +22,7 @@ struct MembershipLog: Sendable {
     private(set) var statusChanges: [StatusChange] = []
     private(set) var outageChanges: [OutageChange] = []
 
-    mutating func fold(_ event: RunEvent, at instant: Instant) {
+    mutating func fold(_ event: TraceEvent, at instant: Instant) {
         switch event {
         case .believed(let observer, let status, let node):
             statusChanges.append(

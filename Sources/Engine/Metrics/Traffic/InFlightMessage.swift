@@ -2,9 +2,9 @@
 /// it: its use to the receiver, its arrival time, and whether a fault will stop it. It also has all
 /// properties of `Message`.
 @dynamicMemberLookup
-public struct InFlightMessage: Hashable, Sendable {
+package struct InFlightMessage: Hashable, Sendable {
     /// The usefulness of a message to its receiver at this moment.
-    public enum Role: Hashable, Sendable {
+    package enum Role: Hashable, Sendable {
         /// Carries a value that its receiver lacks.
         case useful
         /// Carries nothing that its receiver lacks.
@@ -14,7 +14,7 @@ public struct InFlightMessage: Hashable, Sendable {
     }
 
     /// The outcome for a message if the active faults last.
-    public enum Fate: Hashable, Sendable {
+    package enum Fate: Hashable, Sendable {
         /// The message will arrive.
         case arrives
         /// The message waits, or will wait, for its receiver, which is paused.
@@ -26,16 +26,16 @@ public struct InFlightMessage: Hashable, Sendable {
     }
 
     /// The message.
-    public let message: Message
-    public var role: Role
+    package let message: Message
+    package var role: Role
     /// The arrival time if the message does arrive; in the past if it is waiting at its receiver.
-    public var arrivesAt: Instant
-    public var fate: Fate
+    package var arrivesAt: Instant
+    package var fate: Fate
     /// The time for which the message waits in its sender's uplink.
     package var queuingDelay = TimeSpan.zero
 
     /// Creates a message in flight; by default it will arrive.
-    public init(_ message: Message, role: Role, arrivesAt: Instant, fate: Fate = .arrives) {
+    package init(_ message: Message, role: Role, arrivesAt: Instant, fate: Fate = .arrives) {
         self.message = message
         self.role = role
         self.arrivesAt = arrivesAt
@@ -46,18 +46,18 @@ public struct InFlightMessage: Hashable, Sendable {
     // are so slow that they would dominate the time to draw many messages.
 
     /// The number of messages sent before it in the run.
-    public var number: Int { message.number }
+    package var number: Int { message.number }
     /// The sender.
-    public var source: NodeID { message.source }
+    package var source: NodeID { message.source }
     /// The receiver.
-    public var destination: NodeID { message.destination }
+    package var destination: NodeID { message.destination }
     /// The kind and the values of the message.
-    public var content: Message.Content { message.content }
+    package var content: Message.Content { message.content }
     /// The time at which the message was sent.
-    public var sentAt: Instant { message.sentAt }
+    package var sentAt: Instant { message.sentAt }
 
     /// Accesses a property of the underlying message.
-    public subscript<Member>(dynamicMember member: KeyPath<Message, Member>) -> Member {
+    package subscript<Member>(dynamicMember member: KeyPath<Message, Member>) -> Member {
         message[keyPath: member]
     }
 
@@ -71,7 +71,7 @@ public struct InFlightMessage: Hashable, Sendable {
 
     /// Returns the share of the flight, from `departsAt` to arrival, that is over at `now`, 0...1.
     /// It is 0 while the message waits in the uplink, and 1 if the flight takes no time.
-    public func progress(at now: Instant) -> Double {
+    package func progress(at now: Instant) -> Double {
         let flightSeconds = (arrivesAt - departsAt).inSeconds
         guard flightSeconds > 0 else { return 1 }
         return min(1, max(0, (now - departsAt).inSeconds / flightSeconds))

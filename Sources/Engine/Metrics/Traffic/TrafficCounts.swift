@@ -180,18 +180,18 @@ struct RelayCounts {
 }
 
 /// The messages of one node during a part of a run.
-public struct NodeLoad: Hashable, Sendable {
+package struct NodeLoad: Hashable, Sendable {
     /// The number of messages sent, including those to itself.
-    public var sentCount = 0
+    package var sentCount = 0
     /// The number of messages received.
-    public var receivedCount = 0
+    package var receivedCount = 0
 
     /// Creates a load; by default no messages.
-    public init(sentCount: Int = 0, receivedCount: Int = 0) {
+    package init(sentCount: Int = 0, receivedCount: Int = 0) {
         self.sentCount = sentCount
         self.receivedCount = receivedCount
     }
 
     /// The number of messages sent and received.
-    public var messageCount: Int { sentCount + receivedCount }
+    package var messageCount: Int { sentCount + receivedCount }
 }

@@ -4,7 +4,8 @@
 /// shows
 ///
 /// 1. the suggested topology, as long as all messages have followed it;
-/// 2. otherwise a known topology (an `Overlay`, such as a tree), if the used links form one;
+/// 2. otherwise a known topology (a `ClusterTopology`, such as a tree), if the used links form
+///    one;
 /// 3. otherwise the used links as they are.
 struct UsedLinks: Sendable {
     /// The time without a new link after which the used links are compared with known topologies.
@@ -21,10 +22,10 @@ struct UsedLinks: Sendable {
     /// The time at which the newest link was first used.
     private var lastNewLinkAt = Instant.zero
 
-    /// `overlay` is the suggested topology; nil if there is none.
-    init(nodeCount: Int, overlay: Overlay?) {
+    /// `topology` is the suggested topology; nil if there is none.
+    init(nodeCount: Int, topology: ClusterTopology?) {
         suggested =
-            overlay?.neighbors(nodeCount: nodeCount) ?? Array(repeating: [], count: nodeCount)
+            topology?.neighbors(nodeCount: nodeCount) ?? Array(repeating: [], count: nodeCount)
         used = Array(repeating: NodeSet(), count: nodeCount)
     }
 
@@ -44,27 +45,28 @@ struct UsedLinks: Sendable {
     }
 
     /// Returns the neighbours to draw for each node at `now`, by the three rules above.
-    /// `observedOverlay` is the known topology of rule 2; nil under the other rules.
-    func linksToDraw(at now: Instant) -> (neighbors: [[NodeID]], observedOverlay: Overlay?) {
+    /// `observedTopology` is the known topology of rule 2; nil under the other rules.
+    func linksToDraw(at now: Instant) -> (neighbors: [[NodeID]], observedTopology: ClusterTopology?)
+    {
         if followsSuggestion { return (suggested, nil) }
-        guard let overlay = recognizedOverlay(at: now) else { return (used.map(Array.init), nil) }
-        return (overlay.neighbors(nodeCount: used.count), overlay)
+        guard let topology = recognizedTopology(at: now) else { return (used.map(Array.init), nil) }
+        return (topology.neighbors(nodeCount: used.count), topology)
     }
 
     /// Returns the topology that the used links form, but nil for the complete graph. Nodes that
     /// pick their peers at random use every link sooner or later, without following a topology.
-    func sparseOverlay(at now: Instant) -> Overlay? {
+    func sparseTopology(at now: Instant) -> ClusterTopology? {
         let otherNodeCount = used.count - 1
         let isCompleteGraph = used.allSatisfy { $0.count == otherNodeCount }
-        return isCompleteGraph ? nil : recognizedOverlay(at: now)
+        return isCompleteGraph ? nil : recognizedTopology(at: now)
     }
 
     /// Returns the topology that the used links form; nil if they form none, if a link is newer
     /// than `settlingTime`, or if the cluster is too large.
-    private func recognizedOverlay(at now: Instant) -> Overlay? {
+    private func recognizedTopology(at now: Instant) -> ClusterTopology? {
         guard used.count <= Self.maxNodes, now - lastNewLinkAt >= Self.settlingTime else {
             return nil
         }
-        return Overlay.builtInTopology(by: used)
+        return ClusterTopology.builtInTopology(by: used)
     }
 }

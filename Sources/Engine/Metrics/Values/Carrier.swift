@@ -1,16 +1,16 @@
 /// A message that carried the value which a `ValueJourney` follows through a run. It has the
 /// message's ends, kind and time, but not its content.
-public struct Carrier: Hashable, Sendable {
+package struct Carrier: Hashable, Sendable {
     /// The message's number in the run; a duplicate has the same number.
-    public let number: Int
+    package let number: Int
     /// The sender.
-    public let source: NodeID
+    package let source: NodeID
     /// The receiver.
-    public let destination: NodeID
+    package let destination: NodeID
     /// The purpose of the message, such as dissemination.
-    public let kind: Message.Kind
+    package let kind: Message.Kind
     /// The time of sending.
-    public let sentAt: Instant
+    package let sentAt: Instant
     /// The circumstances of its sending; empty if the journey does not know the scenario.
     package internal(set) var departure = Departure()
 
@@ -41,31 +41,31 @@ public struct Carrier: Hashable, Sendable {
 ///
 /// A *copy* is a sent message, or a duplicate of it that the network has made. Each copy is
 /// delivered, cut, lost, dropped at a node that is down, or still under way.
-public struct CarrierCounts: Hashable, Sendable {
+package struct CarrierCounts: Hashable, Sendable {
     /// Messages that were sent.
-    public internal(set) var sentCount = 0
+    package internal(set) var sentCount = 0
     /// The sent messages that belonged to anti-entropy or another repair.
-    public internal(set) var exchangeCount = 0
+    package internal(set) var exchangeCount = 0
     /// The part of `exchangeCount` that belonged to the protocol's own exchanges, by name.
     package internal(set) var protocolExchangeCounts: [String: Int] = [:]
     /// Duplicates made by the network.
-    public internal(set) var duplicateCount = 0
+    package internal(set) var duplicateCount = 0
     /// Copies that arrived.
-    public internal(set) var deliveredCount = 0
+    package internal(set) var deliveredCount = 0
     /// Copies that arrived at a node that lacked the value.
-    public internal(set) var usefulCount = 0
+    package internal(set) var usefulCount = 0
     /// Copies that a blocked link stopped.
-    public internal(set) var cutCount = 0
+    package internal(set) var cutCount = 0
     /// Copies that the network lost.
-    public internal(set) var lostCount = 0
+    package internal(set) var lostCount = 0
     /// Copies whose receiver was down, or crashed before taking them.
-    public internal(set) var downCount = 0
+    package internal(set) var downCount = 0
 
     /// Copies that arrived at a node that already held the value.
-    public var redundantCount: Int { deliveredCount - usefulCount }
+    package var redundantCount: Int { deliveredCount - usefulCount }
 
     /// Copies that are still in flight.
-    public var underWayCount: Int {
+    package var underWayCount: Int {
         sentCount + duplicateCount - deliveredCount - cutCount - lostCount - downCount
     }
 

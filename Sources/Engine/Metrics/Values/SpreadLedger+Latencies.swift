@@ -8,7 +8,9 @@ extension SpreadLedger {
     }
 
     /// The latencies of all values that every live node has held at some time, ascending.
-    public var latencies: [TimeSpan] { entries.indices.compactMap { entries[$0].latency }.sorted() }
+    package var latencies: [TimeSpan] {
+        entries.indices.compactMap { entries[$0].latency }.sorted()
+    }
 
     /// The first of the values with the highest latency; nil if none has reached all live nodes.
     package var slowestValue: ValueID? {

@@ -3,10 +3,10 @@ extension SpreadLedger {
     // MARK: Values and their holders
 
     /// The number of values that were broadcast.
-    public var valueCount: Int { entries.count }
+    package var valueCount: Int { entries.count }
 
     /// Returns the nodes that hold `value`; none if no node has accepted it yet.
-    public func holders(of value: ValueID) -> NodeSet {
+    package func holders(of value: ValueID) -> NodeSet {
         value.index < entries.count ? entries[value.index].holders : NodeSet()
     }
 
@@ -16,7 +16,7 @@ extension SpreadLedger {
     }
 
     /// True if a node has accepted `value`, whose number must be below `valueCount`.
-    public func isAccepted(_ value: ValueID) -> Bool { entries[value.index].isAccepted }
+    package func isAccepted(_ value: ValueID) -> Bool { entries[value.index].isAccepted }
 
     /// True if a node has accepted `value`, which may have any number.
     func hasOrigin(_ value: ValueID) -> Bool { value.index < valueCount && isAccepted(value) }
@@ -26,7 +26,7 @@ extension SpreadLedger {
     }
 
     /// Returns the spread of `value`, which some node must have accepted.
-    public func spread(of value: ValueID) -> ValueSpread {
+    package func spread(of value: ValueID) -> ValueSpread {
         let entry = entries[value.index]
         return ValueSpread(
             value: value, origin: entry.origin ?? NodeID(0), acceptedAt: entry.acceptedAt,
@@ -49,7 +49,7 @@ extension SpreadLedger {
     // MARK: Completeness among the live nodes
 
     /// True if every live node holds `value`.
-    public func isComplete(_ value: ValueID) -> Bool {
+    package func isComplete(_ value: ValueID) -> Bool {
         entries[value.index].holderCount == liveCount
     }
 
@@ -94,7 +94,7 @@ extension SpreadLedger {
 
     /// The number of values that all nodes hold, live or down. A node that is down holds nothing,
     /// so this is 0 while any node is down.
-    public var completeCount: Int { count(heldBy: nodeCount) }
+    package var completeCount: Int { count(heldBy: nodeCount) }
 
     func count(heldBy holderCount: Int) -> Int {
         entries.indices.count { entries[$0].holderCount == holderCount }
@@ -102,7 +102,7 @@ extension SpreadLedger {
 
     /// The accepted values that some node lacks, live or down; ascending. While any node is down,
     /// these are all accepted values.
-    public var incomplete: [ValueID] { values(heldByFewerThan: nodeCount) }
+    package var incomplete: [ValueID] { values(heldByFewerThan: nodeCount) }
 
     func values(heldByFewerThan limit: Int) -> [ValueID] {
         entries.indices.map(ValueID.init).filter {

@@ -6,7 +6,7 @@
 /// complete.
 ///
 /// This file records the changes, and the extensions read them.
-public struct SpreadLedger: Sendable {
+package struct SpreadLedger: Sendable {
     /// The record of one value.
     struct Entry: Sendable {
         /// Nil until the value is accepted.

@@ -2,18 +2,18 @@
 ///
 /// The first arrival is at the origin. An arrival from another node names its sender, so a path is
 /// found by going back from sender to sender.
-public struct ValueArrivals: Hashable, Sendable {
+package struct ValueArrivals: Hashable, Sendable {
     /// An event in which a node learned the value.
     ///
     /// `sentAt` and `transmission` are stored in small integers. A number that does not fit is
     /// clamped, so a duration is at most 71 minutes.
-    public struct Arrival: Hashable, Sendable {
+    package struct Arrival: Hashable, Sendable {
         /// The node.
-        public let node: NodeID
+        package let node: NodeID
         /// The sender; nil for a client.
-        public let source: NodeID?
+        package let source: NodeID?
         /// The purpose of the message; nil for a client.
-        public let kind: Message.Kind?
+        package let kind: Message.Kind?
         private var earlierCopyCount: UInt16 = 0
         /// The time from sending the message until it arrived, in microseconds.
         private let transit: UInt32
@@ -21,7 +21,7 @@ public struct ValueArrivals: Hashable, Sendable {
         private var queue: UInt32 = 0
         private var upload: UInt32 = 0
         /// The time of the event.
-        public let at: Instant
+        package let at: Instant
 
         /// The time that the message spent in its sender's uplink.
         package internal(set) var transmission: Transmission {
@@ -39,12 +39,12 @@ public struct ValueArrivals: Hashable, Sendable {
         }
 
         /// The time at which the message was sent; nil for a client.
-        public var sentAt: Instant? {
+        package var sentAt: Instant? {
             source == nil ? nil : at - .microseconds(Int64(transit))
         }
 
         /// Creates an arrival from a client.
-        public init(node: NodeID, at instant: Instant) {
+        package init(node: NodeID, at instant: Instant) {
             self.node = node
             source = nil
             kind = nil
@@ -53,7 +53,7 @@ public struct ValueArrivals: Hashable, Sendable {
         }
 
         /// Creates the arrival of the value in a message that `source` sent at `sentAt`.
-        public init(
+        package init(
             node: NodeID, source: NodeID, kind: Message.Kind, sentAt: Instant,
             at instant: Instant
         ) {
@@ -66,9 +66,9 @@ public struct ValueArrivals: Hashable, Sendable {
     }
 
     /// The value.
-    public let value: ValueID
+    package let value: ValueID
     /// The arrivals, in order; a node that lost the value in a crash may have several.
-    public let arrivals: [Arrival]
+    package let arrivals: [Arrival]
     /// The number of messages that have carried the value; nil if that is not known. A message with
     /// all values of its sender counts only for the newest value of the run.
     package internal(set) var messageCount: Int?
@@ -79,7 +79,7 @@ public struct ValueArrivals: Hashable, Sendable {
     package var lateNodes = NodeSet()
 
     /// Creates the arrivals of `value`, in order; there must be at least one.
-    public init(of value: ValueID, _ arrivals: [Arrival]) {
+    package init(of value: ValueID, _ arrivals: [Arrival]) {
         precondition(!arrivals.isEmpty, "the arrivals of value \(value) must not be empty")
         self.value = value
         self.arrivals = arrivals
@@ -87,7 +87,7 @@ public struct ValueArrivals: Hashable, Sendable {
 
     /// Returns the latest arrival at each node, with the number of hops from the node that accepted
     /// the value. Entry i is for node i; nil if it has no arrival. O(arrivals).
-    public func latest(nodeCount: Int) -> [(arrival: Arrival, hop: Int)?] {
+    package func latest(nodeCount: Int) -> [(arrival: Arrival, hop: Int)?] {
         var latest = [(arrival: Arrival, hop: Int)?](repeating: nil, count: nodeCount)
         for arrival in arrivals {
             var hop = 0
@@ -155,8 +155,8 @@ public struct ValueArrivals: Hashable, Sendable {
     }
 
     /// The time at which the value was accepted.
-    public var acceptedAt: Instant { arrivals[0].at }
+    package var acceptedAt: Instant { arrivals[0].at }
 
     /// The node that accepted it.
-    public var origin: NodeID { arrivals[0].node }
+    package var origin: NodeID { arrivals[0].node }
 }

@@ -17,7 +17,7 @@ extension ValueJourney {
         /// The time of the event.
         public let at: Instant
         /// The message that brought the value; nil if a client did.
-        public let carrier: Carrier?
+        package let carrier: Carrier?
         /// The index in `learnings` of the event by which the sender had learned the value; nil if
         /// a client brought it.
         public let parent: Int?
@@ -60,7 +60,7 @@ extension ValueJourney {
     /// A message with the value that never arrived.
     public struct Mishap: Hashable, Sendable {
         /// The message.
-        public let carrier: Carrier
+        package let carrier: Carrier
         /// The reason why it did not arrive.
         public let reason: DropReason
         /// The time at which it was lost, stopped by a cut, or reached a node that was down.

@@ -16,7 +16,7 @@ extension ValueJourney {
     }
 
     /// The clients' reads by which the checker judges the value.
-    public var reads: ValueReads { checker.reads(holders: { findHolders() }) }
+    package var reads: ValueReads { checker.reads(holders: { findHolders() }) }
 
     /// The time at which a node accepted the value from its client; nil before.
     public var acceptedAt: Instant? { learnings.first?.at }
@@ -37,7 +37,7 @@ extension ValueJourney {
     }
 
     /// Returns the time that clogs added to the latency of `carrier`.
-    public func delay(of carrier: Carrier) -> TimeSpan {
+    package func delay(of carrier: Carrier) -> TimeSpan {
         clogs.delay(ofMessage: carrier.number, from: carrier.source, to: carrier.destination)
     }
 

@@ -46,7 +46,7 @@ public struct ValueJourney: Sendable {
     // MARK: The carriers
 
     /// The counts of carriers, by outcome.
-    public private(set) var carriers = CarrierCounts()
+    package private(set) var carriers = CarrierCounts()
     /// The carriers that were lost on their way to a node that lacked the value, in order.
     public private(set) var mishaps: [Mishap] = []
     /// The message numbers of the carriers that the network duplicated, ascending.
@@ -68,7 +68,7 @@ public struct ValueJourney: Sendable {
     package private(set) var curve: SpreadCurve?
     /// The times during which nodes were paused or down, without outages that ended before the
     /// value was broadcast.
-    public private(set) var outages: OutageLog
+    package private(set) var outages: OutageLog
 
     // MARK: Results that `Experiment.journey(of:while:)` fills in when the run has ended
 
@@ -100,7 +100,7 @@ public struct ValueJourney: Sendable {
 
     private var hasBeenBroadcast: Bool { broadcast != nil }
 
-    package mutating func fold(_ event: RunEvent, at instant: Instant) {
+    package mutating func fold(_ event: TraceEvent, at instant: Instant) {
         now = instant
         recordInFaultLog(event)
 
@@ -124,7 +124,7 @@ public struct ValueJourney: Sendable {
         }
     }
 
-    private mutating func recordInFaultLog(_ event: RunEvent) {
+    private mutating func recordInFaultLog(_ event: TraceEvent) {
         // `faults` records drops only for the values that it tracks. Track this value from its
         // broadcast on.
         if case .dropped = event, hasBeenBroadcast {
@@ -133,7 +133,7 @@ public struct ValueJourney: Sendable {
         faults.record(event, at: now)
     }
 
-    private mutating func apply(_ change: LiveChange) {
+    private mutating func apply(_ change: ScenarioChange) {
         guard var changed = scenario else { return }
         let old = changed.network
         change.apply(to: &changed)

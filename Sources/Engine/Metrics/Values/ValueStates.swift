@@ -75,15 +75,6 @@ package struct ValueStates: Hashable, Sendable {
         return hasReachedPart ? nil : obstacles[part]
     }
 
-    /// Returns the number of live nodes that faults keep from a value: the nodes in the parts that
-    /// the value has not reached. It may still be spreading in the other parts.
-    package func blockedCount(of entry: Entry) -> Int {
-        let reached = entry.reachedNodes
-        var count = 0
-        for part in isolatedParts where part.intersection(reached).isEmpty { count += part.count }
-        return count
-    }
-
     /// Returns the values that a live node lacks, ascending.
     package func values(missingAt node: NodeID) -> [ValueID] {
         incomplete.filter { !$0.holders.contains(node) }.map(\.value)

@@ -3,8 +3,6 @@ package struct NodeContext: Sendable {
     package let id: NodeID
     package let nodeCount: Int
     package let settings: [ProtocolFile.Setting]
-    /// See `ProtocolFile.hasLegacyCopying`.
-    package var hasLegacyCopying = false
     /// True if the run keeps detailed logs. Such a run may be rewound on the dashboard, so the
     /// runner keeps recent results.
     package var isObserved = false

@@ -57,10 +57,6 @@ package struct ProtocolFile: Hashable, Sendable {
         package var pythonVersion = ""
         /// The paths of the file and of the files beside it that it imports.
         package var paths: [String] = []
-        /// The hash of the code as version 0.8.0 of this program computed it, which left out the
-        /// files that are imported through Python's search path.
-        package var legacyHash = ""
-        /// True if handlers may change something outside their node, such as a log file, so that
         /// the events of different nodes must keep their order.
         package var hasSideEffects = false
 
@@ -70,41 +66,21 @@ package struct ProtocolFile: Hashable, Sendable {
     /// The path as the user gave it.
     package var path: String
     /// A hash of all the code. Stored runs identify the code by `hash`, which is usually the same.
-    package let codeHash: String
+    package let hash: String
     /// The facts about the code; nil if the code was not loaded, because a stored run only names
     /// the file.
     package let declarations: Declarations?
     package var runner: any ProtocolRunner
     /// The settings that the user has given, in the order of the file.
     package var settings: [Setting] = []
-    /// True if the file runs as in version 0.8.0 (`--legacy-copying`): a node's fields and the
-    /// arguments of its timers are copied after each event.
-    ///
-    /// Copying takes time in proportion to the size of the fields. The option also restores these
-    /// other behaviours of that version:
-    ///
-    /// - A session without clients (`--do` with `--rate 0`) begins by broadcasting one value, even
-    ///   if the file has no handler for values.
-    /// - If a node sends a Python dict as `numbers=`, the receiver gets the list of its keys.
-    /// - A field or a timer that refers to its own node holds a copy of the node, with a warning.
-    /// - The file's hash leaves out files that it imports through `sys.path`.
-    /// - A handler that gives another result when it is run again gets a warning, not an error.
-    package var hasLegacyCopying = false
 
     package init(
         path: String, hash: String, declarations: Declarations?, runner: any ProtocolRunner
     ) {
         self.path = path
-        codeHash = hash
+        self.hash = hash
         self.declarations = declarations
         self.runner = runner
-    }
-
-    /// The hash by which a stored run identifies the code: `codeHash` or, with legacy copying, the
-    /// `legacyHash` of the loaded code.
-    package var hash: String {
-        guard hasLegacyCopying, let declarations else { return codeHash }
-        return declarations.legacyHash
     }
 
     /// The name of the file, without its folder.
@@ -124,7 +100,6 @@ package struct ProtocolFile: Hashable, Sendable {
     /// Returns true if both have the same code, path and settings, whatever their runners.
     package static func == (left: Self, right: Self) -> Bool {
         left.hash == right.hash && left.path == right.path && left.assignments == right.assignments
-            && left.hasLegacyCopying == right.hasLegacyCopying
     }
 
     package func hash(into hasher: inout Hasher) { hasher.combine(hash) }

@@ -26,8 +26,6 @@ struct MonitoredCluster {
     let isObserved: Bool
     /// Returns the messages in flight. O(messages).
     let messagesInFlight: () -> [Message]
-    /// True if results count the nodes that are down like live nodes (`--legacy-convergence`).
-    let countsDownNodes: Bool
     /// The dormant nodes. Durable nodes are not listed, because they start by themselves within
     /// seconds.
     let dormantNodes: NodeSet

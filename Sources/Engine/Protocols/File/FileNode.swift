@@ -50,10 +50,6 @@ struct FileNode: DisseminationStrategy {
         declarations = file.declarations ?? ProtocolFile.Declarations()
         context = NodeContext(id: id, nodeCount: nodeCount, settings: file.settings)
 
-        // With `--legacy-copying`, the runner copies a node's fields and the arguments of its
-        // timers after each event, as files that were written for version 0.8.0 may expect.
-        context.hasLegacyCopying = file.hasLegacyCopying
-
         // Draw the seed from a copy, to leave the caller's stream as the built-in flood leaves it.
         // Anti-entropy uses that stream, and then picks the same peers under both protocols.
         var copyOfCallersStream = random

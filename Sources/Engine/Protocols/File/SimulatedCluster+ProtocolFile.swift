@@ -10,10 +10,10 @@ extension SimulatedCluster {
     /// topology or the tree that their `chosen` links form. Nil keeps the scenario's topology.
     ///
     /// If the nodes have chosen no links, the links that their messages have used count instead.
-    func overlayOfChosenOrUsedLinks(chosen: [[NodeID]]?) -> Overlay? {
-        // `sparseOverlay` is nil if the used links form the complete graph, as those of random
+    func topologyOfChosenOrUsedLinks(chosen: [[NodeID]]?) -> ClusterTopology? {
+        // `sparseTopology` is nil if the used links form the complete graph, as those of random
         // gossip do.
-        guard let chosen else { return watchLog.usedLinks?.sparseOverlay(at: now) }
+        guard let chosen else { return watchLog.usedLinks?.sparseTopology(at: now) }
         guard chosen.count <= Self.maxRecognizedNodes else { return nil }
 
         // Links within the scenario's topology, such as a mesh, do not replace that topology,
@@ -26,7 +26,7 @@ extension SimulatedCluster {
         }
 
         let linked = chosen.undirected
-        return Overlay.builtInTopology(by: linked) ?? Overlay.spanningTree(linked)
+        return ClusterTopology.builtInTopology(by: linked) ?? ClusterTopology.spanningTree(linked)
     }
 
     /// The first timer that was still waiting when the run finished, and whose delay exceeds the

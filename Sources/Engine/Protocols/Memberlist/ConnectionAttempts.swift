@@ -12,14 +12,11 @@ struct ConnectionAttempts: Sendable {
 
     init(startingAt now: Instant) { nextAttemptTime = now }
 
-    /// Makes the attempt that is due, if any, and returns true if the connection has opened. The
-    /// legacy model never loses a handshake.
-    mutating func connectIfDue(to peer: NodeID, isLegacy: Bool, on host: inout some NodeHost)
-        -> Bool
-    {
+    /// Makes the attempt that is due, if any, and returns true if the connection has opened.
+    mutating func connectIfDue(to peer: NodeID, on host: inout some NodeHost) -> Bool {
         guard nextAttemptTime <= host.now else { return false }
 
-        let isOpen = host.canReach(peer) && (isLegacy || !host.losesHandshake(with: peer))
+        let isOpen = host.canReach(peer) && !host.losesHandshake(with: peer)
         if isOpen { nextAttemptTime = .distantFuture } else { recordFailure() }
         return isOpen
     }

@@ -1,7 +1,6 @@
 extension DisseminationRule {
     private static let retransmitMultKey = SettingKey("retransmit-mult", default: 4)
     private static let probesKey = SettingKey("probes", default: true)
-    private static let legacyKey = SettingKey("legacy", default: false)
 
     /// Returns the rule of `SWIMNode` or, without `probes`, of `MemberlistNode`.
     package static func memberlist(fanout: Int = 3, multiplier: Int = 4, probes: Bool = true)
@@ -26,10 +25,7 @@ extension DisseminationRule {
             messages: .init(valueSizeLimit: valueLimit),
             tuning: memberlistTuning,
             reporting: .init(monitor: MemberlistMonitor()), wording: memberlistWording)
-        let settings = [
-            retransmitMultKey.setting(multiplier), probesKey.setting(probes),
-            legacyKey.setting(false),
-        ]
+        let settings = [retransmitMultKey.setting(multiplier), probesKey.setting(probes)]
         return DisseminationRule(fanout: fanout, settings: settings, traits: traits)
     }
 
@@ -74,19 +70,6 @@ extension DisseminationRule {
         get { self[Self.probesKey] }
         set { self[Self.probesKey] = newValue }
     }
-
-    /// True if probing nodes follow an older model (`--legacy-memberlist`), so that stored runs can
-    /// be replayed. False without probes, and nil for any other rule.
-    ///
-    /// The differences of that model include these:
-    ///
-    /// - Values do not travel in the push/pull, but in a separate exchange with any node.
-    /// - A dead node still gets gossip for one interval of the push/pull.
-    /// - Loss affects the messages of a TCP stream, but not the opening of the stream.
-    package var usesLegacyMemberlist: Bool? {
-        get { self[Self.legacyKey] }
-        set { self[Self.legacyKey] = newValue }
-    }
 }
 
 extension BroadcastProtocol {
@@ -97,7 +80,6 @@ extension BroadcastProtocol {
     package var withoutProbes: BroadcastProtocol {
         var plain = self
         plain.rule.runsFailureDetector = false
-        plain.rule.usesLegacyMemberlist = false
         return plain
     }
 }

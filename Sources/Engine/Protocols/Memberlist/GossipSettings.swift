@@ -8,9 +8,6 @@ struct GossipSettings: Hashable, Sendable {
     private let multiplier: Int
     /// The time between two push/pulls in a small cluster.
     let exchangeInterval: TimeSpan
-    /// True to replay a run of an earlier release, whose model was less like the library; see
-    /// `DisseminationRule.usesLegacyMemberlist`.
-    let isLegacy: Bool
     /// True if values travel in memberlist's own push/pull, together with the list of members.
     ///
     /// That requires the anti-entropy settings to match what the library does: push/pull with one
@@ -23,13 +20,11 @@ struct GossipSettings: Hashable, Sendable {
         fanout = broadcastProtocol.rule.fanout ?? 3
         multiplier = broadcastProtocol.rule.retransmitMultiplier ?? 4
         exchangeInterval = broadcastProtocol.antiEntropy?.interval ?? .seconds(30)
-        isLegacy = broadcastProtocol.rule.usesLegacyMemberlist == true
 
         let antiEntropy = broadcastProtocol.antiEntropy
-        let matchesLibrary =
+        pushPullCarriesValues =
             antiEntropy?.mode == .pushPull && antiEntropy?.fanout == 1
             && antiEntropy?.clock == .periodic
-        pushPullCarriesValues = !isLegacy && matchesLibrary
     }
 
     /// Returns the number of packets in which a node sends a value, or news about a member.

@@ -109,7 +109,7 @@ struct Gossiper: Sendable {
     }
 
     mutating func forgetDeadNodes(at now: Instant) {
-        memberList.forget(at: now, after: gossipToDeadTime)
+        memberList.forget(at: now, after: settings.gossipToDeadTime)
     }
 
     mutating func expireSuspicions(at now: Instant, on host: inout some NodeHost) {
@@ -197,16 +197,10 @@ struct Gossiper: Sendable {
         sendGossipPackets(to: peers[...], on: &host)
     }
 
-    /// The time for which dead nodes still receive gossip. After that, they can be forgotten.
-    /// The legacy model has no separate setting for it.
-    private var gossipToDeadTime: TimeSpan {
-        gossipSettings.isLegacy ? gossipSettings.exchangeInterval : settings.gossipToDeadTime
-    }
-
     /// Chooses the receivers of a round of gossip. They may include the recently dead, which can
     /// then refute their death.
     private mutating func randomGossipPeers(at now: Instant) -> [NodeID] {
-        let gossipToDeadTime = gossipToDeadTime
+        let gossipToDeadTime = settings.gossipToDeadTime
         return randomMembers(count: gossipSettings.fanout) { _, entry in
             entry.status != .dead || now - entry.since <= gossipToDeadTime
         }
@@ -215,7 +209,7 @@ struct Gossiper: Sendable {
     /// Returns true if some node was declared dead so recently that it may still receive gossip.
     func gossipsToDead(at now: Instant) -> Bool {
         memberList.updatedEntries.contains {
-            $0.entry.status == .dead && now - $0.entry.since <= gossipToDeadTime
+            $0.entry.status == .dead && now - $0.entry.since <= settings.gossipToDeadTime
         }
     }
 

@@ -182,18 +182,17 @@ struct Prober: Sendable {
             sequenceNumber: current.sequenceNumber, target: current.target)
         for helper in helpers { gossiper.send(request, to: helper, on: &host) }
 
-        // Also ping over TCP, unless every packet already uses TCP, as in Grafana's dskit. The
-        // legacy model pings over TCP in either case.
-        let triesTCPPing = gossiper.gossipSettings.isLegacy || !host.opensConnections
-        if triesTCPPing { probe?.connectionAttempts = ConnectionAttempts(startingAt: host.now) }
+        // Also ping over TCP, unless every packet already uses TCP, as in Grafana's dskit.
+        if !host.opensConnections {
+            probe?.connectionAttempts = ConnectionAttempts(startingAt: host.now)
+        }
         return true
     }
 
     /// Makes the attempt of the TCP ping that is due. A connection counts as an acknowledgement.
-    mutating func attemptDueConnection(isLegacy: Bool, on host: inout some NodeHost) {
+    mutating func attemptDueConnection(on host: inout some NodeHost) {
         guard let target = probe?.target else { return }
-        let isOpen = probe?.connectionAttempts.connectIfDue(
-            to: target, isLegacy: isLegacy, on: &host)
+        let isOpen = probe?.connectionAttempts.connectIfDue(to: target, on: &host)
         if isOpen == true { probe?.isAcknowledged = true }
     }
 

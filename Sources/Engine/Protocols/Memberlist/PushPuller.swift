@@ -78,9 +78,7 @@ struct PushPuller: Sendable {
         nextRejoinTime = now + interval
 
         let dead = gossiper.memberList.updatedEntries.filter { $0.entry.status == .dead }
-        guard !gossiper.isStalled, !gossiper.gossipSettings.isLegacy, !dead.isEmpty else {
-            return false
-        }
+        guard !gossiper.isStalled, !dead.isEmpty else { return false }
 
         // Suspects count as alive here.
         let aliveCount = gossiper.nodeCount - dead.count
@@ -102,10 +100,7 @@ struct PushPuller: Sendable {
         _ pending: Pending?, for gossiper: Gossiper, on host: inout some NodeHost
     ) -> Pending? {
         guard var pending else { return nil }
-        let isLegacy = gossiper.gossipSettings.isLegacy
-        guard pending.attempts.connectIfDue(to: pending.peer, isLegacy: isLegacy, on: &host) else {
-            return pending
-        }
+        guard pending.attempts.connectIfDue(to: pending.peer, on: &host) else { return pending }
         gossiper.sendState(.pushPull, to: pending.peer, on: &host)
         return nil
     }
@@ -121,13 +116,7 @@ extension Gossiper {
             kind: kind,
             payload: gossipSettings.pushPullCarriesValues ? .all(host.values) : .batch([]),
             controlMessages: [message.encoded(with: memberStates)])
-
-        // The legacy model sends an ordinary message, which can be lost.
-        if gossipSettings.isLegacy {
-            host.send(content, to: peer)
-        } else {
-            host.stream(content, to: peer)
-        }
+        host.stream(content, to: peer)
     }
 
     /// The member list as a push/pull carries it: this node, and the nodes about which it has

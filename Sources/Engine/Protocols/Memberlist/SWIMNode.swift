@@ -21,7 +21,7 @@
 /// deadline of `.distantFuture` means that nothing is planned.
 ///
 /// Where the library differs from the papers, the node follows the library's source at commit
-/// 1b4c746. For the legacy model, see `DisseminationRule.usesLegacyMemberlist`.
+/// 1b4c746.
 ///
 /// Das, Gupta and Motivala, "SWIM: scalable weakly-consistent infection-style process group
 /// membership protocol", 2002. Dadgar, Phillips and Currey, "Lifeguard: local health awareness for
@@ -150,10 +150,7 @@ struct SWIMNode: DisseminationStrategy {
         gossipSettings.pushPullCarriesValues
     }
 
-    func mayExchange(with peer: NodeID) -> Bool {
-        // The legacy model swaps values with any node, even a dead one.
-        gossipSettings.isLegacy || memberList[peer].status == .alive
-    }
+    func mayExchange(with peer: NodeID) -> Bool { memberList[peer].status == .alive }
 
     // MARK: Deadlines
 
@@ -203,7 +200,7 @@ struct SWIMNode: DisseminationStrategy {
     }
 
     private mutating func attemptDueConnections(on host: inout some NodeHost) {
-        prober.attemptDueConnection(isLegacy: gossiper.gossipSettings.isLegacy, on: &host)
+        prober.attemptDueConnection(on: &host)
         pushPuller.attemptDueConnections(for: gossiper, on: &host)
     }
 

@@ -39,13 +39,11 @@ struct PushSumSnapshot {
     let estimates: [Double?]
     /// The present range of the estimates; nil if no live node runs push-sum.
     let latest: EstimateRange?
-    /// The mean of the live nodes' inputs. It is `meanOfAll` if no node is live, or if
-    /// the results also count the nodes that are down (`--legacy-convergence`).
+    /// The mean of the live nodes' inputs. It is `meanOfAll` if no node is live.
     let trueMean: Double
     /// The mean of all inputs, including those of nodes that are down.
     let meanOfAll: Double
-    /// The number of nodes that the results leave out because they are down; 0 if the results count
-    /// such nodes too.
+    /// The number of nodes that the results leave out because they are down.
     let excludedDownCount: Int
     /// The mass that neither a live node nor a message holds. It is negative if duplicates have
     /// added more than was lost.
@@ -66,7 +64,7 @@ struct PushSumSnapshot {
         estimates = totals.estimates
 
         // 1. The true mean, which leaves out the inputs of the excluded nodes.
-        excludedDownCount = cluster.countsDownNodes ? 0 : totals.downCount
+        excludedDownCount = totals.downCount
         let leavesOutDownNodes = excludedDownCount > 0
         let leavesOutAllNodes = excludedDownCount == cluster.nodes.count
         meanOfAll = totals.inputs / nodeCount

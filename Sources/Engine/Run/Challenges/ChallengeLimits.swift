@@ -2,38 +2,38 @@
 ///
 /// They are for 25 nodes, links of 100 ms and 100 operations per second. The latencies are stable
 /// latencies.
-public struct ChallengeLimits: Hashable, Sendable {
+package struct ChallengeLimits: Hashable, Sendable {
     /// A statistic of a run that is not below its limit.
-    public struct Excess: Hashable, Sendable {
+    package struct Excess: Hashable, Sendable {
         package let metric: Metric
         /// The measured value.
-        public let value: Double
+        package let value: Double
         /// The limit for the statistic.
-        public let limit: Double
+        package let limit: Double
     }
 
     /// The name without the word `challenge`: `3d`.
-    public let shortName: String
+    package let shortName: String
     /// The exclusive upper limit for messages per operation.
-    public let messagesPerOperation: Double
+    package let messagesPerOperation: Double
     /// The exclusive upper limit for the median stable latency.
-    public let median: TimeSpan
+    package let median: TimeSpan
     /// The exclusive upper limit for the maximum stable latency.
-    public let maximum: TimeSpan
+    package let maximum: TimeSpan
 
     /// Challenge 3d, which favours low latency.
-    public static let challenge3d = ChallengeLimits(
+    package static let challenge3d = ChallengeLimits(
         shortName: "3d", messagesPerOperation: 30, median: .milliseconds(400),
         maximum: .milliseconds(600))
     /// Challenge 3e, which favours few messages.
-    public static let challenge3e = ChallengeLimits(
+    package static let challenge3e = ChallengeLimits(
         shortName: "3e", messagesPerOperation: 20, median: .seconds(1), maximum: .seconds(2))
 
     /// Both challenges, in order.
-    public static let all = [challenge3d, challenge3e]
+    package static let all = [challenge3d, challenge3e]
 
     /// The name of the challenge, such as `challenge 3d`.
-    public var name: String { "challenge \(shortName)" }
+    package var name: String { "challenge \(shortName)" }
 
     /// Returns the metrics of a finished run that are not below their limits.
     package func excesses(in outcome: RunOutcome) -> [Excess] {
@@ -51,7 +51,6 @@ public struct ChallengeLimits: Hashable, Sendable {
 
     /// Returns the metrics that are not below their limits. A metric for which `value` returns nil
     /// was not measured, and exceeds no limit.
-    @_disfavoredOverload
     package func excesses(measuring value: (Metric) -> Double?) -> [Excess] {
         bounds.compactMap { metric, limit in
             guard let value = value(metric), value >= limit else { return nil }
@@ -60,7 +59,7 @@ public struct ChallengeLimits: Hashable, Sendable {
     }
 
     /// True if `scenario` has the cluster and the load for which the limits are meant.
-    public static func areMeant(for scenario: Scenario) -> Bool {
+    package static func areMeant(for scenario: Scenario) -> Bool {
         // Both challenges prescribe the same cluster and load, so the rules of either will do.
         let differences = challenge3d.rules.gapsInClusterAndLoad(of: scenario)
         return differences.isEmpty

@@ -10,9 +10,9 @@
 ///
 /// The curve's latency is the true time until all nodes have a value. The measured runs have
 /// Maelstrom's estimate from the clients' reads instead, which favours them by up to one hop.
-public enum ReferenceCurve {
+package enum ReferenceCurve {
     /// The shortest possible latency, one hop.
-    public static let shortestLatency = TimeSpan.milliseconds(100)
+    package static let shortestLatency = TimeSpan.milliseconds(100)
 
     private static let nodeCount = 25.0
     private static let operationsPerSecond = 100.0
@@ -28,7 +28,7 @@ public enum ReferenceCurve {
 
     /// Returns the messages per operation if every value reaches every node within `latency`; nil
     /// below `shortestLatency`. Never increases with `latency`.
-    public static func messagesPerOperation(within latency: TimeSpan) -> Double? {
+    package static func messagesPerOperation(within latency: TimeSpan) -> Double? {
         guard latency >= shortestLatency else { return nil }
         let seconds = latency.inSeconds
         if seconds < twoHops { return directCost(within: seconds) }

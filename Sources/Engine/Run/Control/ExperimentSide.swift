@@ -70,7 +70,7 @@ struct ExperimentSide: Sendable {
         return true
     }
 
-    mutating func apply(_ command: LiveCommand) {
+    mutating func apply(_ command: ClusterCommand) {
         cluster.apply(command)
         readTrace()
         if case .message = command { recorder.disturbSpreadingValues() }

@@ -151,7 +151,7 @@ struct PairedRun: Sendable {
 
         // 4. Both are at `end`, which is the time of a command or the end of the slice.
         if nextCommandTime == end {
-            apply(commands[appliedCommandCount].liveCommand, at: appliedCommandCount)
+            apply(commands[appliedCommandCount].command, at: appliedCommandCount)
             appliedCommandCount += 1
         } else {
             endSlice()
@@ -195,7 +195,7 @@ struct PairedRun: Sendable {
     /// Applies `command`, which has `index` in the history of the run. The changed side gets every
     /// command. So does the baseline before the change. From then on, it gets only those that leave
     /// its old setting in place, like faults.
-    private mutating func apply(_ command: LiveCommand, at index: Int) {
+    private mutating func apply(_ command: ClusterCommand, at index: Int) {
         changed.apply(command)
         let isBeforeChange = index < change.commandIndices.lowerBound
         if isBeforeChange {
@@ -219,14 +219,14 @@ struct PairedRun: Sendable {
     }
 
     /// Returns the command that the baseline gets in place of `command`; nil if it gets none.
-    private mutating func counterpart(of command: LiveCommand) -> LiveCommand? {
+    private mutating func counterpart(of command: ClusterCommand) -> ClusterCommand? {
         switch command {
         case .broadcast, .change(.rate), .change(.pace): return nil
         // Such a command, like "drop", is meant for a message of the changed side.
         case .message: return nil
         // The baseline keeps the topology and network from before `change`. If the user changes
         // them again, that too becomes part of the difference between the sides.
-        case .change(.overlay), .change(.network): return nil
+        case .change(.topology), .change(.network): return nil
         case .change(.broadcastProtocol): return protocolChangeForBaseline()
         case .change(.nemesis), .partition, .strike, .heal, .healLinks, .restart, .resume:
             return command
@@ -239,7 +239,7 @@ struct PairedRun: Sendable {
     /// `baselineScenario(for:)` decides which protocol the baseline should have. That is its old
     /// one, unless the user has added anti-entropy to the same rule of spreading, such as flooding.
     /// The baseline then gets the anti-entropy too.
-    private mutating func protocolChangeForBaseline() -> LiveCommand? {
+    private mutating func protocolChangeForBaseline() -> ClusterCommand? {
         let dueProtocol = change.baselineScenario(for: changed.cluster.current).broadcastProtocol
         let isNew = dueProtocol != baseline.cluster.current.broadcastProtocol
         return isNew ? .change(.broadcastProtocol(dueProtocol)) : nil

@@ -39,7 +39,7 @@ struct ValueRecorder: Sendable {
         haveClientsStopped = phase != .operating
     }
 
-    mutating func fold(_ event: RunEvent, at instant: Instant) {
+    mutating func fold(_ event: TraceEvent, at instant: Instant) {
         switch event {
         case .sent(let message): charge(message.content)
         case .delivered(let message): isLatestDeliveryAntiEntropy = isAntiEntropy(message.content)

@@ -17,7 +17,7 @@ protocol RunStatistics {
     /// The number of values that some node lacks, live or crashed. A crash erases a node's values,
     /// so while a node is down, every value counts.
     ///
-    /// The exception is the report on a run with `Scenario.convergesOnLiveNodes`. Such a run is
+    /// The exception is the report on a run with `Scenario.endsAtConvergence`. Such a run is
     /// judged by its live nodes alone, so its report leaves out the crashed nodes here too.
     var missingAtAnyNodeCount: Int { get }
 

@@ -53,7 +53,7 @@ package struct LiveSimulation: Sendable {
     /// The active faults, in the order in which they began.
     package var faults: [Fault] { simulation.faults.active.map(\.fault) }
 
-    /// True if `LiveCommand.heal` would end at least one of the `faults`.
+    /// True if `ClusterCommand.heal` would end at least one of the `faults`.
     package var isHealable: Bool { simulation.faults.active.contains(where: \.isManuallyHealable) }
 
     /// True if clients time out after 5 s. Otherwise, they wait until the owner calls `timeOut`.
@@ -104,7 +104,7 @@ package struct LiveSimulation: Sendable {
     package mutating func takeTrace() -> [TimedEvent] { simulation.trace.take() }
 
     /// Carries out a command immediately; ignored if the run is over.
-    package mutating func apply(_ command: LiveCommand) { simulation.apply(command, &nodes) }
+    package mutating func apply(_ command: ClusterCommand) { simulation.apply(command, &nodes) }
 
     // MARK: Outputs of nodes
 
@@ -180,7 +180,7 @@ package struct LiveSimulation: Sendable {
     package mutating func timeOut(_ operation: ClientOperation) { simulation.timeOut(operation) }
 
     /// Returns the number of the client that has this operation open; nil if there is none, and for
-    /// the additional clients of `LiveCommand.broadcast`.
+    /// the additional clients of `ClusterCommand.broadcast`.
     ///
     /// Client i asks node i modulo the number of nodes.
     package func client(of operation: ClientOperation) -> Int? {
@@ -191,22 +191,6 @@ package struct LiveSimulation: Sendable {
     /// now. The run does not finish before that second read has ended.
     package mutating func planFinalRead(after operation: ClientOperation, delay: TimeSpan) {
         simulation.planFinalRead(after: operation, delay)
-    }
-
-    /// Lets every client read once during the recovery, before the final reads. Ignored while a
-    /// client waits for a reply.
-    package mutating func readEarly() {
-        guard phase == .recovering, simulation.clients.openRegularOperationCount == 0 else {
-            return
-        }
-        // These reads are made in the same way as the final reads, but the phase stays the same.
-        for read in simulation.clients.beginFinalReads() { simulation.invoke(read, &nodes) }
-    }
-
-    /// Ends the run during the recovery, without the final reads. Ignored while a client waits for
-    /// a reply or has a planned read.
-    package mutating func endEarly() {
-        if phase == .recovering && simulation.clients.areDone { simulation.enter(.finished) }
     }
 
     /// Ends the run at once. The outcome of open requests stays unknown.

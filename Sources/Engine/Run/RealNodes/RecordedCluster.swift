@@ -58,7 +58,7 @@ struct RecordedCluster: WatchedCluster {
         watchLog.scenario = recording.scenario
         nodeStates = Array(repeating: .running, count: nodeCount)
         usedLinks = UsedLinks(
-            nodeCount: nodeCount, overlay: recording.hasTopology ? current.overlay : nil)
+            nodeCount: nodeCount, topology: recording.hasTopology ? current.topology : nil)
         answers = NodeAnswers(nodeCount: nodeCount, haveKeys: recording.hasKeys)
     }
 
@@ -112,7 +112,7 @@ struct RecordedCluster: WatchedCluster {
     }
 
     /// Does nothing: a command goes to the real nodes, and its effects arrive in the recording.
-    mutating func apply(_ command: LiveCommand) {}
+    mutating func apply(_ command: ClusterCommand) {}
 
     private mutating func replay(_ next: RecordedEvent) {
         if case .changed(let change) = next.event { applyChange(change) }
@@ -231,15 +231,15 @@ struct RecordedCluster: WatchedCluster {
     }
 
     /// Applies a change of settings. With a new topology, the record of used links starts afresh.
-    private mutating func applyChange(_ change: LiveChange) {
+    private mutating func applyChange(_ change: ScenarioChange) {
         change.apply(to: &current)
-        guard change.overlay != nil else { return }
+        guard change.topology != nil else { return }
 
         if isOnFirstTopology {
             hasIgnoredFirstTopology = !usedLinks.followsSuggestion
             isOnFirstTopology = false
         }
-        usedLinks = UsedLinks(nodeCount: scenario.nodeCount, overlay: current.overlay)
+        usedLinks = UsedLinks(nodeCount: scenario.nodeCount, topology: current.topology)
     }
 
     // MARK: Snapshots
@@ -282,7 +282,7 @@ struct RecordedCluster: WatchedCluster {
 
         let shownLinks = usedLinks.linksToDraw(at: now)
         snapshot.neighbors = shownLinks.neighbors
-        snapshot.observedOverlay = shownLinks.observedOverlay
+        snapshot.observedTopology = shownLinks.observedTopology
         snapshot.ignoresTopology = ignoresTopology
         snapshot.names = recording.names
         snapshot.names.groups = current.network.latencyMap?.namedGroups

@@ -119,13 +119,11 @@ extension Simulation {
         guard let file = currentScenario.broadcastProtocol.traits.file else { return false }
 
         // Announced events are computed out of order, which is unsafe if handlers have side
-        // effects. A file with `hasLegacyCopying` is unsafe too: its handlers may change globals.
+        // effects.
         let mayHaveSideEffects = file.declarations?.hasSideEffects ?? true
-        let needsOrder = mayHaveSideEffects || file.hasLegacyCopying
 
         // A durable node gets a broadcast in an `.endOfStoring` event, which is not predicted here.
-
-        return !isNetworkIdeal && !hasDurableNodes && !needsOrder
+        return !isNetworkIdeal && !hasDurableNodes && !mayHaveSideEffects
     }
 
     /// The time of the next event that may change any node or end the run. O(pending events).

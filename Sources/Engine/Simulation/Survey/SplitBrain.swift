@@ -17,11 +17,6 @@ struct SplitBrain {
     init?(in cluster: SimulatedCluster) {
         guard let sides = cluster.membership?.splitBrainSides, !sides.isEmpty else { return nil }
 
-        // Old runs are replayed with a legacy model of memberlist, whose nodes exchange values even
-        // with the nodes that they have declared dead.
-        let settings = cluster.nodes.all.first?.failureDetector?.gossipSettings
-        guard let settings, !settings.isLegacy else { return nil }
-
         self.sides = sides.map { NodeSet($0) }
         reunion = Self.reunion(in: cluster)
     }

@@ -234,7 +234,7 @@ final class ValueEvidence {
         guard protocolInUse.routing == .scenarioTopology else { return .unlisted }
 
         // A large complete graph has too many links to store, so there is no list of neighbours.
-        if simulation.currentScenario.overlay.isImplicitCompleteGraph(nodeCount: nodes.count) {
+        if simulation.currentScenario.topology.isImplicitCompleteGraph(nodeCount: nodes.count) {
             return .unlisted
         }
 

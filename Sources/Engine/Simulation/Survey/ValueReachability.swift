@@ -88,8 +88,8 @@ final class ValueReachability {
         guard isBoundToTopology, !holders.isEmpty else { return false }
 
         // A large complete graph stores no links, but every node has one to every other.
-        let overlay = cluster.simulation.currentScenario.overlay
-        if overlay.isImplicitCompleteGraph(nodeCount: nodeCount) { return false }
+        let topology = cluster.simulation.currentScenario.topology
+        if topology.isImplicitCompleteGraph(nodeCount: nodeCount) { return false }
 
         if let isEnclosed = enclosureAnswers[holders] { return isEnclosed }
 
@@ -113,7 +113,7 @@ final class ValueReachability {
         // The direction of links decides who can begin an exchange, and only the pairs show it.
         let hasOneWayLinks =
             protocolInUse.gossipsWithNeighbors
-            && !cluster.simulation.currentScenario.overlay.isUndirected
+            && !cluster.simulation.currentScenario.topology.isUndirected
         if hasOneWayCut || hasOneWayLinks { return canAnyPairRepair(from: holders, by: repair) }
 
         guard hasMixedGroup(in: parts, holders: holders) else { return .no }

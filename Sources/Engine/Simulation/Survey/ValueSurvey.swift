@@ -222,13 +222,7 @@ final class ValueSurvey {
 
         case .hubLeader:
             // Any fault may keep the leader out of reach.
-            if activeObstacle != nil { return true }
-
-            // The others may never send to a restarted node unless it announces itself. Old runs
-            // are replayed with *legacy restarts*, which omit that announcement.
-            let needsAnnouncements = protocolInUse.announcesRestarts
-            let omitsAnnouncements = simulation.initialScenario.hasLegacyRestarts
-            return needsAnnouncements && omitsAnnouncements && simulation.workCounts.crashCount > 0
+            return activeObstacle != nil
         }
     }
 }

@@ -15,7 +15,7 @@ extension ParetoPlan {
     private static let intervals = ["20ms", "50ms", "100ms", "200ms", "500ms", "1s", "2s"]
     /// The number of combinations above which the axes are thinned out.
     private static let maxCombinations = 120
-    /// The largest cluster for which the full mesh, `Overlay.total`, is tried.
+    /// The largest cluster for which the full mesh, `ClusterTopology.total`, is tried.
     private static let maxFullMeshSize = 50
 
     init(for scenario: Scenario) {
@@ -57,7 +57,7 @@ extension ParetoPlan {
         let varying = space.others.filter { $0.values.count > 1 }
         let others = varying.map { axis in
             guard base.nodeCount > maxFullMeshSize else { return axis }
-            let withoutFullMesh = axis.values.filter { $0 != Overlay.total.name }
+            let withoutFullMesh = axis.values.filter { $0 != ClusterTopology.total.name }
             return SearchSpace.Axis(name: axis.name, values: withoutFullMesh)
         }
 

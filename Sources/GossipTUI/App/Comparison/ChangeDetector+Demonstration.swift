@@ -107,7 +107,7 @@ extension ChangeDetector {
     private func demonstrationOfLatestBroadcast() -> Demonstration? {
         let laterCommands = commands.dropFirst(commandSummary.lastIntervention.commandCount)
         for (index, entry) in zip(laterCommands.indices, laterCommands).reversed() {
-            guard case .broadcast(let origin) = entry.liveCommand, cluster.isByUser(entry) else {
+            guard case .broadcast(let origin) = entry.command, cluster.isByUser(entry) else {
                 continue
             }
             let start = entry.moment.instant
@@ -115,7 +115,7 @@ extension ChangeDetector {
             // While the clock is paused, the user can repeat a broadcast. The third such command
             // has made the third value from that origin and time.
             let repeatCount = commands.count {
-                $0.moment.instant == start && $0.liveCommand == entry.liveCommand
+                $0.moment.instant == start && $0.command == entry.command
             }
             let value = values(since: start, from: origin).dropFirst(repeatCount - 1).first
 
@@ -124,9 +124,9 @@ extension ChangeDetector {
                 commands[..<index].last.map { previous in
                     let isShown =
                         commandSummary.lastIntervention.kind == .settings
-                        || previous.liveCommand.cutsLinks
+                        || previous.command.cutsLinks
                     return isShown && previous.moment.instant == start
-                        && !previous.liveCommand.isBroadcast
+                        && !previous.command.isBroadcast
                 } ?? false
             return Demonstration(start: start, origin: origin, isRequested: !isAdded, value: value)
         }
@@ -155,7 +155,7 @@ extension ChangeDetector {
     private func demonstrationOfOpening() -> Demonstration? {
         let isSlowMotion = !state.clock.speed.isAtLeastRealTime
         guard commands.count == 1, isSlowMotion, let cornerBroadcast,
-            commands.first?.liveCommand == cornerBroadcast
+            commands.first?.command == cornerBroadcast
         else { return nil }
 
         return Demonstration(
@@ -164,7 +164,7 @@ extension ChangeDetector {
 
     /// The broadcast from a grid's corner, which the dashboard makes in place of the scenario's
     /// ordinary `firstBroadcast`; nil if it keeps the ordinary one.
-    private var cornerBroadcast: LiveCommand? {
+    private var cornerBroadcast: ClusterCommand? {
         let broadcast = run.scenario.firstBroadcastOnDashboard
         return broadcast == run.scenario.firstBroadcast ? nil : broadcast
     }

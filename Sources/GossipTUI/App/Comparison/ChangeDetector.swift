@@ -187,7 +187,7 @@ struct ChangeDetector {
 
         if difference.changesTopology,
             let topologies = state.exploration.topologies.comparison(
-                with: difference.scenarios.baseline.overlay, in: snapshot)
+                with: difference.scenarios.baseline.topology, in: snapshot)
         {
             return .topology(topologies)
         }

@@ -65,12 +65,12 @@ struct CommandSummary {
             let entry = commands[index]
             // The number of commands that have been read once this step is done.
             var readCount = index + 1
-            switch entry.liveCommand {
+            switch entry.command {
             case .broadcast, .message: break
             case .change:
                 // One key press or typed line may make several changes, all at the same instant.
                 let group = commands[index...].prefix {
-                    $0.moment.instant == entry.moment.instant && $0.liveCommand.change != nil
+                    $0.moment.instant == entry.moment.instant && $0.command.change != nil
                 }
                 read(group, at: entry.moment.instant, changing: &scenario)
                 readCount = group.endIndex
@@ -80,7 +80,7 @@ struct CommandSummary {
                 lastIntervention = Intervention(kind: .otherFault, commandCount: readCount)
             case .partition, .strike:
                 let kind: Intervention.Kind =
-                    entry.liveCommand.cutsLinks ? .cutOrHealing : .otherFault
+                    entry.command.cutsLinks ? .cutOrHealing : .otherFault
                 lastIntervention = Intervention(kind: kind, commandCount: readCount)
                 commandCountAtLatestFault = readCount
             }
@@ -95,7 +95,7 @@ struct CommandSummary {
         let previous = scenario
 
         var changesSetting = false
-        for change in group.compactMap(\.liveCommand.change) {
+        for change in group.compactMap(\.command.change) {
             if change.countsAsSetting(in: scenario) { changesSetting = true }
             change.apply(to: &scenario)
         }
@@ -150,7 +150,7 @@ extension Scenario {
     }
 }
 
-extension LiveChange {
+extension ScenarioChange {
     fileprivate func countsAsSetting(in scenario: Scenario) -> Bool {
         // A run restarts its statistics for exactly two kinds of change: a setting, and the load.
         !changesLoad && restartsStatistics(in: scenario)

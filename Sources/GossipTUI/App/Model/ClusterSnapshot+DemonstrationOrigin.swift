@@ -22,9 +22,9 @@ extension ClusterSnapshot {
     /// large cluster, that alone decides. Nil if no link was edited, or if the nodes ignore links.
     func nodeMostAffected(byEditOf previous: ClusterSnapshot) -> NodeID? {
         let isEditOfLinks =
-            overlay.base == previous.overlay.base && overlay.edits != previous.overlay.edits
+            topology.base == previous.topology.base && topology.edits != previous.topology.edits
             && neighbors.count == previous.neighbors.count
-        guard isEditOfLinks, !valuesIgnoreOverlayLinks else { return nil }
+        guard isEditOfLinks, !valuesIgnoreTopology else { return nil }
 
         let hopChanges = eccentricityChanges(since: previous)
         func rank(_ index: Int) -> (hopChange: Int, tieBreaker: Int) {

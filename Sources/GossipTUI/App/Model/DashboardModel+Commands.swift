@@ -21,7 +21,7 @@ extension DashboardModel {
     /// A caller that has already drained a copy of the clusters passes it as `drainedCopy`, which
     /// saves simulating that wait again.
     mutating func apply(
-        _ requested: [LiveCommand], notice: Notice, drainedCopy: DrainedClusters? = nil
+        _ requested: [ClusterCommand], notice: Notice, drainedCopy: DrainedClusters? = nil
     ) -> Notice {
         // The mode may react: a race ends its pause, for example.
         state.run.mode.behavior.noteCommand(in: &state)
@@ -78,7 +78,7 @@ extension DashboardModel {
     /// Adds to `notice` what a user may not expect of the cut that `commands` have just made.
     /// `scenario` is the one before the commands, for which the user has written them.
     private mutating func describeCut(
-        by commands: [LiveCommand], givenIn scenario: Scenario, notice: inout Notice
+        by commands: [ClusterCommand], givenIn scenario: Scenario, notice: inout Notice
     ) {
         updateState()
         if state.run.cluster.snapshot.gossipBypassesCut { notice.add("gossip goes around the cut") }
@@ -110,7 +110,7 @@ extension DashboardModel {
     /// The record of what is done around the user's commands.
     private struct CommandPreparation {
         /// The commands still to be applied: the user's, adapted to the anti-entropy and the drain.
-        var pendingCommands: [LiveCommand]
+        var pendingCommands: [ClusterCommand]
         /// The anti-entropy that is switched on for the commands; nil if there is none.
         var antiEntropy: AntiEntropyActivation?
         /// The words that announce the clients' new pace; nil if the commands set none.
@@ -119,7 +119,7 @@ extension DashboardModel {
     }
 
     /// Prepares the clusters for the `requested` commands, which it does not apply yet.
-    private mutating func prepare(for requested: [LiveCommand], drainedCopy: DrainedClusters?)
+    private mutating func prepare(for requested: [ClusterCommand], drainedCopy: DrainedClusters?)
         -> CommandPreparation
     {
         var preparation = CommandPreparation(pendingCommands: requested)
@@ -161,7 +161,7 @@ extension DashboardModel {
     }
 
     private mutating func applyToClusters(
-        _ commands: [LiveCommand], notingForkIn preparation: inout CommandPreparation
+        _ commands: [ClusterCommand], notingForkIn preparation: inout CommandPreparation
     ) {
         for command in commands {
             let isFork = clusters.apply(command)
@@ -173,7 +173,7 @@ extension DashboardModel {
 
     /// Returns the anti-entropy to switch on along with `commands`; nil if there is none.
     /// `scenario` has the settings after the commands.
-    func antiEntropyToSwitchOn(for commands: [LiveCommand], leadingTo scenario: Scenario)
+    func antiEntropyToSwitchOn(for commands: [ClusterCommand], leadingTo scenario: Scenario)
         -> AntiEntropyActivation?
     {
         let isOffUntilNeeded = state.run.exploration.awaitsAntiEntropy(in: state.context)
@@ -192,7 +192,7 @@ extension DashboardModel {
 
         // `antiEntropy.scenario` has the settings after the user's commands, plus anti-entropy.
         let wantedProtocol = antiEntropy.scenario.broadcastProtocol
-        let setWantedProtocol = LiveCommand.change(.broadcastProtocol(wantedProtocol))
+        let setWantedProtocol = ClusterCommand.change(.broadcastProtocol(wantedProtocol))
 
         if changesProtocol(preparation.pendingCommands) {
             preparation.pendingCommands = preparation.pendingCommands.map { command in
@@ -203,7 +203,7 @@ extension DashboardModel {
         }
     }
 
-    private func changesProtocol(_ commands: [LiveCommand]) -> Bool {
+    private func changesProtocol(_ commands: [ClusterCommand]) -> Bool {
         let present = clusters.first.scenario
         return present.applying(commands).broadcastProtocol != present.broadcastProtocol
     }
@@ -274,7 +274,7 @@ extension Clusters {
 extension ScenarioDifference {
     /// True if the new topology has all links of the previous topology. O(links).
     fileprivate var onlyAddsLinks: Bool {
-        let lists = scenarios.map { $0.overlay.neighbors(nodeCount: $0.nodeCount) }
+        let lists = scenarios.map { $0.topology.neighbors(nodeCount: $0.nodeCount) }
         return zip(lists.baseline, lists.changed).allSatisfy { oldNeighbors, newNeighbors in
             oldNeighbors.allSatisfy(newNeighbors.contains)
         }

@@ -12,7 +12,8 @@ extension DashboardModel {
     /// Starts a value that shows the effect of `commands`, which have just been applied. `previous`
     /// is the cluster's snapshot before the commands. Returns a clause for the notice if the
     /// value's origin needs explaining.
-    mutating func demonstrate(_ commands: [LiveCommand], after previous: ClusterSnapshot) -> String?
+    mutating func demonstrate(_ commands: [ClusterCommand], after previous: ClusterSnapshot)
+        -> String?
     {
         guard shouldDemonstrateCommands(in: previous) else { return nil }
 
@@ -216,17 +217,17 @@ extension Clusters {
 
 extension Scenario {
     /// True if an edit adds or removes a node, or if the base is a graph that the user has
-    /// supplied. In these two cases the `overlay`, the topology, stores the size of its base.
-    fileprivate var hasEditedNodesOrSuppliedGraph: Bool { overlay.baseNodeCount != nil }
+    /// supplied. In these two cases the `topology`, the topology, stores the size of its base.
+    fileprivate var hasEditedNodesOrSuppliedGraph: Bool { topology.baseNodeCount != nil }
 
     /// The number of nodes before any edits: 25 for a grid of 25 nodes from which one was removed.
     /// A topology that stores no such size has as many nodes as the cluster.
-    private var baseSize: Int { overlay.baseNodeCount ?? nodeCount }
+    private var baseSize: Int { topology.baseNodeCount ?? nodeCount }
 
     /// Returns true if this topology is that of `earlier` with further edits.
     fileprivate func addsEdits(to earlier: Scenario) -> Bool {
-        let old = earlier.overlay
-        let new = overlay
+        let old = earlier.topology
+        let new = topology
         let hasFurtherEdits = new.edits.count > old.edits.count && new.edits.starts(with: old.edits)
         return hasFurtherEdits && new.base == old.base && baseSize == earlier.baseSize
     }
@@ -236,8 +237,8 @@ extension Scenario {
     /// removed, returns the next node, or else the last node.
     fileprivate func counterpart(of node: NodeID, in earlier: Scenario) -> NodeID {
         // Edits refer to a node by an *edit number*, which removals do not shift.
-        let editNumber = earlier.overlay.editNumber(of: node)
+        let editNumber = earlier.topology.editNumber(of: node)
         let lastNode = NodeID(nodeCount - 1)
-        return min(overlay.node(withEditNumber: editNumber), lastNode)
+        return min(topology.node(withEditNumber: editNumber), lastNode)
     }
 }

@@ -230,7 +230,7 @@ extension DashboardModel {
         // that key if it has the same effect as the command.
         let usersGraph = state.run.exploration.topologies.extraTopologyInCycle
         let previousInList = scenario.topology(offset: -1, own: usersGraph)
-        if command == .change(.overlay(previousInList)) {
+        if command == .change(.topology(previousInList)) {
             let key = context.keys.label(for: .cluster(.previousTopology))
             return "\(key) goes back to \(previousInList.title)"
         }
@@ -240,13 +240,13 @@ extension DashboardModel {
 
     /// The command that undoes the latest change of a setting, or the latest fault of links, and
     /// the present scenario, to which it applies. Nil if there is no such command.
-    private var latestUndo: (command: LiveCommand, scenario: Scenario)? {
+    private var latestUndo: (command: ClusterCommand, scenario: Scenario)? {
         let session = clusters.first.session
         var scenario = session.scenario
-        var undo: LiveCommand?
+        var undo: ClusterCommand?
 
         for entry in session.entries {
-            switch entry.liveCommand {
+            switch entry.command {
             case .change(let change):
                 let before = scenario
                 change.apply(to: &scenario)
@@ -255,7 +255,7 @@ extension DashboardModel {
                 // schedule. The user's new interval is then still the change to undo.
                 if let changeBack = scenario.change(toReach: before) { undo = .change(changeBack) }
             // Only a fault of links has an undo.
-            case .strike(let fault): undo = fault.links.map(LiveCommand.healLinks)
+            case .strike(let fault): undo = fault.links.map(ClusterCommand.healLinks)
             // A partition names no links to heal, and the other commands end a fault.
             case .partition, .heal, .healLinks, .restart, .resume: undo = nil
             // These change neither the settings nor the faults.
@@ -268,8 +268,8 @@ extension DashboardModel {
 
 extension Scenario {
     /// Returns the change that leads back to `target`, the scenario before a single change. Returns
-    /// nil if the two are equal, or if `liveChanges` cannot express their difference.
-    fileprivate func change(toReach target: Scenario) -> LiveChange? {
-        target.liveChanges(from: self)?.first
+    /// nil if the two are equal, or if `changes` cannot express their difference.
+    fileprivate func change(toReach target: Scenario) -> ScenarioChange? {
+        target.changes(from: self)?.first
     }
 }

@@ -64,8 +64,7 @@ extension DashboardModel {
         let isSolvedNow = attempts.best != nil
         guard hasSavedSolution, !isSolvedNow else { return }
 
-        let ruleChange = shown.lesson.earlierRule(of: shown.chapter)?.change
-        announce(.long("\(ruleChange ?? "the rule has changed"); your progress is kept"))
+        announce(.long("the rule has changed; your progress is kept"))
     }
 
     /// Skips to the last frame of the present chapter, unless it is a puzzle or cannot be run.

@@ -21,7 +21,7 @@ extension DashboardModel {
         case newRun
     }
 
-    func chooseRun(for commands: [LiveCommand]) -> RunChoice {
+    func chooseRun(for commands: [ClusterCommand]) -> RunChoice {
         // Some modes, such as a race or a lesson, do not let a change start a new run.
         guard state.run.mode.traits.mayBroadcastOrStartNewRun, state.run.cluster.isSingleSimulation
         else { return .presentRun() }
@@ -78,7 +78,7 @@ extension DashboardModel {
 
     /// Resets the screen's state for a new run with the settings of `commands`, and says so in
     /// `notice`. Returns the run's scenario, for `restart(as:after:)`.
-    mutating func prepareNewRun(for commands: [LiveCommand], notice: inout Notice) -> Scenario {
+    mutating func prepareNewRun(for commands: [ClusterCommand], notice: inout Notice) -> Scenario {
         let wanted = clusters.first.scenario.applying(commands)
         let difference = ScenarioDifference(from: clusters.first.scenario, to: wanted)
 

@@ -45,7 +45,7 @@ extension DashboardModel {
         showRejectedSave(failure)
 
         // Both lists have an entry for each cluster. The notice names the first changed file.
-        let changedIndex = running.indices.first { running[$0]?.codeHash != latest[$0]?.codeHash }
+        let changedIndex = running.indices.first { running[$0]?.hash != latest[$0]?.hash }
         guard let changedIndex, let file = latest[changedIndex] else { return }
         guard replay(with: latest) else { return }
 

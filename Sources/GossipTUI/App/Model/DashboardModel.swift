@@ -231,7 +231,7 @@ struct DashboardModel: Sendable {
     /// but stay in a cache, so the main loop need not wait for them when it draws.
     private func prepareLayouts() {
         let snapshots = state.run.cluster.snapshots
-        let hasFreeFormGraph = snapshots.contains { $0.overlay.base.outline == .free }
+        let hasFreeFormGraph = snapshots.contains { $0.topology.base.outline == .free }
         guard hasFreeFormGraph else { return }
 
         // Reading `pictures` computes the layout of each cluster on the screen.

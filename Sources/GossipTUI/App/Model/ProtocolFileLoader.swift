@@ -30,7 +30,7 @@ struct ProtocolFileLoader: Sendable {
             guard let file, let result = load(file, seed: seed, using: slowWork) else { continue }
             switch result {
             case .success(let saved):
-                let hasNewCode = saved.codeHash != file.codeHash
+                let hasNewCode = saved.hash != file.hash
                 if hasNewCode { latest[index] = saved.keepingSettings(of: file) }
             case .failure(let failure): lastFailure = failure
             }

@@ -29,7 +29,7 @@ struct SharedCommand {
 extension ClusterRun {
     /// The length of the longest command that still fits into a chat message. The command for the
     /// example in the README needs over 300 characters.
-    private static let maxCommandLength = 350
+    private static let maxCommandLength = 380
     /// The limit for a command that spells out the links of a graph. It is higher, because the
     /// alternative is to send a file along.
     private static let maxLengthWithGraph = 3_000

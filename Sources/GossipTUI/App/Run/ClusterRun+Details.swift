@@ -146,7 +146,7 @@ extension ClusterRun {
     var timeline: Timeline {
         // The broadcast with which the run opens, at time 0, gets no mark.
         let broadcasts = history.entries.filter {
-            $0.liveCommand.isBroadcast && $0.moment.instant > .zero
+            $0.command.isBroadcast && $0.moment.instant > .zero
         }
         return Timeline(
             end: history.end.instant, isLive: history.isLive, marks: history.markedEvents,

@@ -169,14 +169,14 @@ struct ClusterRun: Sendable {
     }
 
     private func isOpeningBroadcast(_ entry: RunHistory.Entry) -> Bool {
-        guard entry.liveCommand.isBroadcast, entry.moment.instant == .zero else { return false }
+        guard entry.command.isBroadcast, entry.moment.instant == .zero else { return false }
         return entry == history.entries.first && opensWithBroadcast
     }
 
     /// Applies a command. Returns true if it has replaced the rest of the run, which happens in a
     /// simulation that shows a past moment.
     @discardableResult
-    mutating func apply(_ command: LiveCommand) -> Bool {
+    mutating func apply(_ command: ClusterCommand) -> Bool {
         guard isSimulated else {
             let moment = history.run.moment
             realCluster?.apply(command, at: moment)
@@ -283,7 +283,7 @@ struct ClusterRun: Sendable {
         apply(.message(command))
         processEvents(dueBy: sentAt)
 
-        for entry in commandsAtSending { history.apply(entry.liveCommand) }
+        for entry in commandsAtSending { history.apply(entry.command) }
         processEvents(dueBy: sentAt)
         return true
     }

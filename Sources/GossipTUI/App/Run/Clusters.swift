@@ -120,7 +120,7 @@ struct Clusters: Sendable {
 
     /// Applies a command to all clusters, translated for each rival by `forRival`. Returns true if
     /// the user had rewound, so that the command has replaced the rest of the run.
-    mutating func apply(_ command: LiveCommand) -> Bool {
+    mutating func apply(_ command: ClusterCommand) -> Bool {
         let scenarioBefore = first.scenario
         unreachedMoment = nil
         let hasReplacedRun = first.apply(command)
@@ -246,12 +246,12 @@ extension StepStatus {
     fileprivate static let endedWithoutNotice = StepStatus.succeeded
 }
 
-extension LiveCommand {
+extension ClusterCommand {
     /// Translates a command for the first cluster into the command for a rival.
     ///
     /// A command may carry a whole group of settings, such as the network, although the user has
     /// changed only one of them. The rival gets only the changed settings, and keeps its others.
-    func forRival(with rivalScenario: Scenario, beside firstScenario: Scenario) -> LiveCommand {
+    func forRival(with rivalScenario: Scenario, beside firstScenario: Scenario) -> ClusterCommand {
         guard case .change(let change) = self else { return self }
         return .change(change.rebased(from: firstScenario, to: rivalScenario))
     }

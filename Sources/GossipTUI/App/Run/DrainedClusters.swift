@@ -30,7 +30,9 @@ struct DrainedClusters {
 
     /// Returns the user's `commands`, followed by those that restart the clients if they were
     /// stopped. `workload` is the load that the user wants, with `commands` already applied to it.
-    func commandsRestoring(_ workload: Workload, after commands: [LiveCommand]) -> [LiveCommand] {
+    func commandsRestoring(_ workload: Workload, after commands: [ClusterCommand])
+        -> [ClusterCommand]
+    {
         guard hasStoppedClients else { return commands }
 
         // Any change of the load among the commands is part of `workload`, which is set below.
@@ -52,21 +54,21 @@ extension RunHistory {
     ///     ────┬────────────┬─────────────┬────▶ simulated time
     ///      `rate 0`   moment shown    `topology heap`  (the user's change)
     ///                                 `rate 100`       (restarts the clients)
-    var upcomingClientRestarts: [LiveCommand] {
-        let hasStoppedClients = appliedEntries.last?.liveCommand == .change(.rate(0))
+    var upcomingClientRestarts: [ClusterCommand] {
+        let hasStoppedClients = appliedEntries.last?.command == .change(.rate(0))
         let later = entries.dropFirst(appliedEntries.count)
         guard hasStoppedClients, let next = later.first else { return [] }
 
         // In a drain, the command after `rate 0` is the user's change of topology or batching. If
         // it sets the load instead, the clients were simply stopped and started again.
-        let isPlainRestart = next.liveCommand.changesLoad
+        let isPlainRestart = next.command.changesLoad
         if isPlainRestart { return [] }
 
         let nextCommands = later.prefix { $0.moment.instant == next.moment.instant }
-        return nextCommands.map(\.liveCommand).filter(\.changesLoad)
+        return nextCommands.map(\.command).filter(\.changesLoad)
     }
 }
 
-extension LiveCommand {
+extension ClusterCommand {
     fileprivate var changesLoad: Bool { change?.changesLoad ?? false }
 }

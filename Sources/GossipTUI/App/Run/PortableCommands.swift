@@ -10,7 +10,7 @@ import Formats
 struct PortableCommands: Sendable {
     private struct TimedCommand: Sendable {
         let instant: Instant
-        let command: LiveCommand
+        let command: ClusterCommand
         /// The message that the command names by its number; nil if it names none, or if that
         /// message is unknown.
         let message: MessageRecord?
@@ -37,12 +37,12 @@ struct PortableCommands: Sendable {
         var past = history
         timedCommands = entries.map { entry in
             var message: MessageRecord?
-            if case .message(let command) = entry.liveCommand, let number = command.number {
+            if case .message(let command) = entry.command, let number = command.number {
                 past.seek(to: entry.moment.instant)
                 message = past.run.message(number: number)
             }
             return TimedCommand(
-                instant: entry.moment.instant, command: entry.liveCommand, message: message)
+                instant: entry.moment.instant, command: entry.command, message: message)
         }
         self.end = end
     }
@@ -69,7 +69,7 @@ struct PortableCommands: Sendable {
         return history
     }
 
-    private static func command(of timed: TimedCommand, in run: WatchedRun) -> LiveCommand {
+    private static func command(of timed: TimedCommand, in run: WatchedRun) -> ClusterCommand {
         // A command that changes the protocol's settings carries the whole protocol, including the
         // old version of the file. Put the new version in its place.
         if case .change(.broadcastProtocol(let spreading)) = timed.command {

@@ -61,7 +61,7 @@ struct RealCluster: Sendable {
         return mistakes
     }
 
-    mutating func apply(_ command: LiveCommand, at moment: WatchedRun.Moment) {
+    mutating func apply(_ command: ClusterCommand, at moment: WatchedRun.Moment) {
         nodes.apply(command)
         sentCommands.append(RunHistory.Entry(moment: moment, command: command))
     }

@@ -33,7 +33,7 @@ package protocol RealRun: Sendable {
 
     // MARK: Controlling the nodes
 
-    func apply(_ command: LiveCommand)
+    func apply(_ command: ClusterCommand)
     /// Ends the nodes' programs if they are still alive, and waits for their results.
     func stop()
 
@@ -56,7 +56,7 @@ package protocol RealRun: Sendable {
     ///     arrive at nearly the same moment fall into one step.
     ///   - isEnd: A test that returns true for the awaited event.
     mutating func beginStep(
-        until limit: Instant, rest: TimeSpan, isEnd: @escaping @Sendable (RunEvent) -> Bool)
+        until limit: Instant, rest: TimeSpan, isEnd: @escaping @Sendable (TraceEvent) -> Bool)
     /// The outcome of the latest step:
     ///
     ///     nil      the step is still under way

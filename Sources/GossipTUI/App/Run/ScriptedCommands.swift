@@ -41,7 +41,7 @@ struct ScriptedCommands: Sendable {
 
 extension Chapter.Cue {
     fileprivate func isApplied(by entry: RunHistory.Entry) -> Bool {
-        entry.moment.instant == instant && entry.liveCommand == command
+        entry.moment.instant == instant && entry.command == command
     }
 }
 

@@ -6,7 +6,7 @@ extension StepUnit {
     /// Returns true if `event` ends a step of real nodes.
     ///
     /// `hasValues` is false for a workload that broadcasts no values, such as a counter.
-    func isReached(by event: RunEvent, hasValues: Bool) -> Bool {
+    func isReached(by event: TraceEvent, hasValues: Bool) -> Bool {
         switch (self, event) {
         case (.single(.event), _): true
         case (.single(.delivery), .delivered): true

@@ -131,13 +131,13 @@ extension DashboardState {
     }
 
     /// Requests `commands`. The notice repeats their `line`, with any notes about a new topology.
-    private mutating func changeRunningCluster(by commands: [LiveCommand], typed line: String)
+    private mutating func changeRunningCluster(by commands: [ClusterCommand], typed line: String)
         -> ActionResult
     {
         let snapshot = run.cluster.snapshot
         let changed = snapshot.scenario.applying(commands)
         let notes =
-            snapshot.nodeRenamingNote(for: changed.overlay) + snapshot.topologyWarning(in: changed)
+            snapshot.nodeRenamingNote(for: changed.topology) + snapshot.topologyWarning(in: changed)
 
         let result = clusterCommands.request(commands, notice: line + notes)
         let isAccepted = result.effect != nil
@@ -151,7 +151,7 @@ extension DashboardState {
         // Any new topology counts as a change of the number of nodes, because a topology such as a
         // graph from a file may bring its own number. With real nodes, that number is fixed.
         let present = run.cluster.snapshot.scenario
-        let changesTopology = scenario.overlay.withDefaultSeed != present.overlay.withDefaultSeed
+        let changesTopology = scenario.topology.withDefaultSeed != present.topology.withDefaultSeed
         if changesTopology, let reason = context.refusal(of: .nodeCount) { return .notice(reason) }
 
         if let reason = context.refusal(of: .run(.restart(scenario))) { return .notice(reason) }

@@ -139,7 +139,7 @@ extension DashboardState {
             let edited = try snapshot.scenario.addingNode(linkedTo: [node])
             let added = NodeID(edited.nodeCount - 1)
             let change =
-                "with \(edited.overlay.nodeNames[added]), linked to \(snapshot.names[node])"
+                "with \(edited.topology.nodeNames[added]), linked to \(snapshot.names[node])"
             return restart(as: edited, selecting: added, announcing: change)
         } catch {
             return .notice(snapshot.names.naming("\(error)"))
@@ -205,9 +205,9 @@ extension DashboardState {
         }
 
         paretoSearch.appliedScenario = scenario
-        if !run.cluster.isOver, let changes = scenario.liveChanges(from: present) {
+        if !run.cluster.isOver, let changes = scenario.changes(from: present) {
             let notice = "the cluster is now \(name)\(size)\(load)\(back)"
-            return .perform(.commands(changes.map(LiveCommand.change)), notice: notice)
+            return .perform(.commands(changes.map(ClusterCommand.change)), notice: notice)
         }
         run = run.forNewRun(scenario)
         return .perform(.restart(scenario), notice: "a new run of \(name)\(size)\(load)\(back)")
@@ -332,7 +332,7 @@ extension ParetoFront.Point {
         wanted.workload.valueSize = scenario.workload.valueSize
         wanted.broadcastProtocol = scenario.broadcastProtocol
         let isTopologySearched = SearchSpace.isSearchable("topology", for: scenario)
-        if isTopologySearched { wanted.overlay = scenario.overlay }
+        if isTopologySearched { wanted.topology = scenario.topology }
         return wanted
     }
 }

@@ -5,11 +5,11 @@ import Engine
 struct LayoutAnimation: Sendable {
     /// The facts about a map that decide where its nodes are.
     struct Layout {
-        fileprivate let overlay: Overlay
+        fileprivate let topology: ClusterTopology
         fileprivate let nodeCount: Int
 
         init(of snapshot: ClusterSnapshot) {
-            overlay = snapshot.drawnOverlay
+            topology = snapshot.drawnTopology
             nodeCount = snapshot.scenario.nodeCount
         }
     }
@@ -27,14 +27,14 @@ struct LayoutAnimation: Sendable {
         let present = Layout(of: run.cluster.snapshot)
         // Only a new base moves nodes, and not an edit. Building a base takes time, so the bases
         // are compared only if the topology has changed.
-        let hasChanged = present.overlay != previous.overlay
+        let hasChanged = present.topology != previous.topology
         let movesNodes =
-            hasChanged && present.overlay.base != previous.overlay.base
+            hasChanged && present.topology.base != previous.topology.base
             && present.nodeCount == previous.nodeCount
 
         if movesNodes {
             start = clock.now
-            run.views.transition = LayoutTransition(from: previous.overlay, progress: 0)
+            run.views.transition = LayoutTransition(from: previous.topology, progress: 0)
         } else if let start {
             let progress = (clock.now - start) / Self.duration
             run.views.transition?.progress = progress

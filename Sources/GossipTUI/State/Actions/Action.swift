@@ -166,7 +166,7 @@ enum ClusterAction: Hashable {
     case addNode
     /// Starts a new run without the selected node.
     case removeNode
-    case commands([LiveCommand])
+    case commands([ClusterCommand])
 }
 
 enum RunAction: Hashable {

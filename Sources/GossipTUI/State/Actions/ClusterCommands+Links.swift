@@ -4,8 +4,8 @@ import Formats
 
 /// The commands and notices for single links, which the user picks with the mouse or with keys.
 ///
-/// *Adding* and *removing* a link edit the topology (`Overlay`). *Cutting* a link is a fault: the
-/// link stays in the topology, but loses its messages until it is *healed*.
+/// *Adding* and *removing* a link edit the topology (`ClusterTopology`). *Cutting* a link is a
+/// fault: the link stays in the topology, but loses its messages until it is *healed*.
 extension ClusterCommands {
     /// Handles a drag between two nodes. If the mode lets a drag cut links, a link of the original
     /// topology is cut or healed. Any other drag picks the two nodes, as the keys do.
@@ -17,7 +17,7 @@ extension ClusterCommands {
 
         let isOriginalLink =
             snapshot.hasLink(between: source, and: destination)
-            && !snapshot.overlay.hasAddedLink(between: source, and: destination)
+            && !snapshot.topology.hasAddedLink(between: source, and: destination)
         if isOriginalLink, context.mode.traits.drag == .cutOrLink {
             return cutOrHeal([LinkGroup(between: source, and: destination)])
         }
@@ -45,7 +45,7 @@ extension ClusterCommands {
             let words = isNew ? "linked \(ends); do it again to unlink" : "unlinked \(ends)"
             let remark = snapshot.isTopologyUnused ? "; this protocol does not use the links" : ""
             return request(
-                [.change(.overlay(edited.overlay))],
+                [.change(.topology(edited.topology))],
                 notice: words + remark + snapshot.topologyWarning(in: edited))
         } catch {
             return .notice(substitutingNodeNames(in: "\(error)"))
@@ -81,21 +81,21 @@ extension ClusterSnapshot {
     /// empty string. It has the first of these warnings: the topology is not connected, an edit has
     /// no effect, or, if there are no edits, the topology's file or the latency map has a flaw.
     func topologyWarning(in scenario: Scenario) -> String {
-        let isNewTopology = scenario.overlay != self.scenario.overlay
+        let isNewTopology = scenario.topology != self.scenario.topology
         guard isNewTopology else { return "" }
 
-        let isEdited = !scenario.overlay.edits.isEmpty
+        let isEdited = !scenario.topology.edits.isEmpty
         let fileWarning = isEdited ? nil : scenario.topologyWarnings.first
         guard let warning = scenario.connectivityWarning ?? scenario.editWarning ?? fileWarning
         else { return "" }
         return "; \(warning)"
     }
 
-    /// Returns a clause to append to a notice if the running nodes have other names in `overlay`.
+    /// Returns a clause to append to a notice if the running nodes have other names in `topology`.
     /// Otherwise the result is empty.
-    func nodeRenamingNote(for overlay: Overlay) -> String {
-        let old = self.overlay.nodeNames
-        let new = overlay.nodeNames
+    func nodeRenamingNote(for topology: ClusterTopology) -> String {
+        let old = self.topology.nodeNames
+        let new = topology.nodeNames
         let nodes: [NodeID] = neighbors.indices.map { NodeID($0) }
         guard old != new, let node = nodes.first(where: { old[$0] != new[$0] }) else { return "" }
         return "; nodes are renamed: \(old[node]) is now \(new[node])"

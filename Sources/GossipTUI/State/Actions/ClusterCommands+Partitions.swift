@@ -51,7 +51,7 @@ extension ClusterCommands {
     }
 
     /// The commands that heal the partitions. They have no effect on a scheduled one.
-    private var commandsToHealPartitions: [LiveCommand] {
+    private var commandsToHealPartitions: [ClusterCommand] {
         // A random partition lists no links that `.healLinks` could name.
         if hasRandomPartition { return [.heal] }
         return explicitPartitions.map { .healLinks($0) }
@@ -128,7 +128,7 @@ extension ClusterCommands {
     }
 
     /// Requests the healing `commands`, with a notice that says whether other faults remain.
-    private func requestHealing(by commands: [LiveCommand], leavesFaults: Bool) -> ActionResult {
+    private func requestHealing(by commands: [ClusterCommand], leavesFaults: Bool) -> ActionResult {
         let words =
             leavesFaults
             ? "partition healed: 0 heals the other links" : "healed: \(toggleKey) partitions again"
@@ -158,7 +158,7 @@ extension ClusterCommands {
 
     /// Returns the advice after `commands`, which the model has just applied. Nil unless their
     /// first cut blocks both directions, and the network is not partitioned.
-    func adviceOnPartialCut(by commands: [LiveCommand]) -> String? {
+    func adviceOnPartialCut(by commands: [ClusterCommand]) -> String? {
         var cuts: [LinkGroup] = []
         for case .strike(.cut(let links)) in commands { cuts.append(links) }
         guard let cut = cuts.first, cut.isMutual else { return nil }
@@ -260,7 +260,7 @@ extension ClusterSnapshot {
     /// others. Nil if n0 reaches all nodes, or if `neighbors` does not list the links in use.
     fileprivate var nodesBehindCutLinks: NodeSet? {
         // Some protocols ignore the links, and a very large complete graph does not list them.
-        guard !valuesIgnoreOverlayLinks, !hasImplicitLinks else { return nil }
+        guard !valuesIgnoreTopology, !hasImplicitLinks else { return nil }
 
         var search = BreadthFirstSearch(openNeighbors)
         let reachesAllNodes = search.run(from: NodeID(0)).isComplete

@@ -26,7 +26,7 @@ extension ClusterCommands {
         // edited.
         let userTopology = exploration.topologies.extraTopologyInCycle
         let next = snapshot.scenario.topology(offset: offset, own: userTopology)
-        let commands: [LiveCommand] = [.change(.overlay(next))]
+        let commands: [ClusterCommand] = [.change(.topology(next))]
         let words = "topology \(next.title)"
 
         if acceptsTopologyAfterEnd { return requestAfterEnd(commands, notice: words) }
@@ -65,7 +65,7 @@ extension ClusterCommands {
             next.batching = .eager
             words = "no batching: values are sent at once"
         }
-        let commands: [LiveCommand] = [.change(.broadcastProtocol(next))]
+        let commands: [ClusterCommand] = [.change(.broadcastProtocol(next))]
         if acceptsBatchesAfterEnd { return requestAfterEnd(commands, notice: words) }
         return request(commands, notice: words)
     }
@@ -88,7 +88,7 @@ extension ClusterCommands {
     // MARK: Changing a run that has ended
 
     /// Returns `commands` with their `notice`, without the checks of `request`.
-    private func requestAfterEnd(_ commands: [LiveCommand], notice: String) -> ActionResult {
+    private func requestAfterEnd(_ commands: [ClusterCommand], notice: String) -> ActionResult {
         .perform(.commands(commands), notice: notice)
     }
 

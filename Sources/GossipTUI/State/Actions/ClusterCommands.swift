@@ -23,7 +23,7 @@ struct ClusterCommands {
     ///
     /// A list that is only partly useless is not refused. For example, if the user restarts n1 and
     /// n2 while only n1 is down, the result has the restart of n1 alone.
-    func request(_ commands: [LiveCommand], notice: String) -> ActionResult {
+    func request(_ commands: [ClusterCommand], notice: String) -> ActionResult {
         func refusal(_ reason: String) -> ActionResult {
             ActionResult(notice: reason, advice: adviceOnUselessRestart(commands))
         }
@@ -82,7 +82,7 @@ struct ClusterCommands {
         let name = snapshot.names[node]
         switch snapshot.nodeStates[node.index] {
         case .running:
-            let pause = LiveCommand.strike(.pause(Self.target(node)))
+            let pause = ClusterCommand.strike(.pause(Self.target(node)))
             return request([pause], notice: "\(name) is paused: its messages wait")
         case .paused: return request([.resume(node)], notice: "\(name) resumes")
         case .down: return .notice("\(name) is down: it cannot be paused")
@@ -111,7 +111,7 @@ struct ClusterCommands {
 
     /// Returns the requirement that `command` does not meet: a restart needs a node that is "down",
     /// and a resumption needs one that is "paused". Nil if it is met, and for all other commands.
-    private func unmetRequirement(of command: LiveCommand) -> (node: NodeID, state: String)? {
+    private func unmetRequirement(of command: ClusterCommand) -> (node: NodeID, state: String)? {
         // In a race, it is enough if the command changes one of the clusters.
         let isInState = { (node: NodeID, state: NodeState) in
             cluster.snapshots.contains { $0.nodeStates[node.index] == state }
@@ -124,7 +124,7 @@ struct ClusterCommands {
     }
 
     /// Returns the reason why `commands` would change nothing; nil if they would change something.
-    func noOpReason(of commands: [LiveCommand]) -> String? {
+    func noOpReason(of commands: [ClusterCommand]) -> String? {
         if let reason = wrongStateReason(of: commands) { return reason }
 
         if case .healLinks(let links)? = commands.first, !hasFault(on: links) {
@@ -138,7 +138,7 @@ struct ClusterCommands {
     }
 
     /// Returns a reason such as "n3 is not down" if every command has an unmet requirement.
-    private func wrongStateReason(of commands: [LiveCommand]) -> String? {
+    private func wrongStateReason(of commands: [ClusterCommand]) -> String? {
         let unmet = commands.compactMap(unmetRequirement)
         guard let first = unmet.first, unmet.count == commands.count else { return nil }
         return unmet.count == 1
@@ -167,7 +167,7 @@ struct ClusterCommands {
 
     /// Returns advice if `commands` look like `restart` typed without nodes, which restarts each
     /// node from n0 on, and none of their nodes is down. The user may have meant the run.
-    private func adviceOnUselessRestart(_ commands: [LiveCommand]) -> String? {
+    private func adviceOnUselessRestart(_ commands: [ClusterCommand]) -> String? {
         let looksLikeRestartOfAll = commands.count > 1 && commands[0] == .restart(NodeID(0))
         guard looksLikeRestartOfAll, commands.allSatisfy({ unmetRequirement(of: $0) != nil })
         else { return nil }

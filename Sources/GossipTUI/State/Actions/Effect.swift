@@ -16,7 +16,7 @@ enum Effect: Hashable {
     case stepBack(StepUnit)
     /// Simulates as fast as possible, up to the time or the event of the waypoint.
     case advance(Waypoint)
-    case commands([LiveCommand])
+    case commands([ClusterCommand])
     case message(MessageEffect)
     /// Removes from the charts the run as it went before the user rewound and changed something.
     case discardEarlierRun

@@ -102,13 +102,13 @@ extension ClusterAction {
     }
 }
 
-extension LiveCommand {
+extension ClusterCommand {
     /// The features that the command needs. A broadcast, a new topology and a new protocol need the
     /// same features as the keys for them.
     fileprivate var features: [Feature] {
         switch self {
         case .broadcast(let node): ClusterAction.broadcast(at: node).features
-        case .change(let change) where change.overlay != nil: ClusterAction.nextTopology.features
+        case .change(let change) where change.topology != nil: ClusterAction.nextTopology.features
         case .change(.broadcastProtocol): ClusterAction.cycleBatchInterval.features
         default: [.liveNodes, .commands]
         }

@@ -35,7 +35,7 @@ struct FloodProfile: Hashable {
     /// Creates the profile of the topology of `scenario`. O(nodes × links) within `maxWork`, and
     /// O(links) beyond.
     init(_ scenario: Scenario, maxWork: Int = maxWork) {
-        let neighbors = scenario.overlay.neighbors(nodeCount: scenario.nodeCount)
+        let neighbors = scenario.topology.neighbors(nodeCount: scenario.nodeCount)
         let graph = TopologyGraph(neighbors: neighbors)
         linkCount = graph.linkCount
         hops = graph.hopStatistics(

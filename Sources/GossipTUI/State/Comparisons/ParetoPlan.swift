@@ -77,7 +77,7 @@ struct ParetoPlan: Hashable {
     static func baseScenario(of scenario: Scenario) -> Scenario {
         var base = Scenario()
         base.nodeCount = scenario.nodeCount
-        base.overlay = scenario.overlay
+        base.topology = scenario.topology
         base.network = scenario.network
         base.workload.rate = scenario.workload.rate
         base.workload.valueSize = scenario.workload.valueSize
@@ -167,9 +167,9 @@ extension ParetoPlan {
         var direct = scenario
         direct.broadcastProtocol.rule = .direct
 
-        let floods: [Scenario] = Overlay.all.map { overlay in
+        let floods: [Scenario] = ClusterTopology.all.map { topology in
             var flood = scenario
-            flood.overlay = overlay
+            flood.topology = topology
             return flood
         }
         return floods + [direct]
@@ -182,7 +182,7 @@ extension Scenario {
     var combinationName: String {
         let spreading = broadcastProtocol
         let topologyOrProtocol =
-            spreading.traits.routing == .scenarioTopology ? overlay.title : spreading.rule.name
+            spreading.traits.routing == .scenarioTopology ? topology.title : spreading.rule.name
         return "\(topologyOrProtocol), \(spreading.batching.interval?.spaced ?? "0 ms")"
     }
 }

@@ -6,10 +6,10 @@ import Formats
 extension Scenario {
     /// The topologies, with the most instructive first: the article's three, then the extremes,
     /// then the other built-in ones, and last the generators with their default arguments.
-    static let topologyOrder: [Overlay] = {
-        let first: [Overlay] = [.grid, .heap, .ring, .line, .star, .tree4, .chords, .total]
-        return first + Overlay.all.filter { !first.contains($0) }
-            + GraphGenerator.all.compactMap { Overlay.named($0.name) }
+    static let topologyOrder: [ClusterTopology] = {
+        let first: [ClusterTopology] = [.grid, .heap, .ring, .line, .star, .tree4, .chords, .total]
+        return first + ClusterTopology.all.filter { !first.contains($0) }
+            + GraphGenerator.all.compactMap { ClusterTopology.named($0.name) }
     }()
 
     /// The cluster to race against if the user names none: its `word` for the command `:race`, and
@@ -21,7 +21,7 @@ extension Scenario {
             let name = rivalOfProtocolWithoutTopology
             return (name, name)
         }
-        let rival = overlay == .heap ? .grid : topology(offset: 1)
+        let rival = topology == .heap ? .grid : topology(offset: 1)
         return (rival.name, rival.title)
     }
 
@@ -39,7 +39,7 @@ extension Scenario {
 
     /// The name of this cluster in a race against its usual rival.
     var raceName: String {
-        broadcastProtocol.usesTopology ? overlay.title : protocolName
+        broadcastProtocol.usesTopology ? topology.title : protocolName
     }
 
     /// The name of the way in which values spread: a kind of gossip such as `push-pull`, or a rule
@@ -59,21 +59,21 @@ extension Scenario {
     ///     no own graph     grid, heap, ring, …
     ///     an edited heap   grid, own, ring, …
     ///     a loaded graph   own, grid, heap, ring, …
-    func topology(offset: Int, own: Overlay? = nil) -> Overlay {
+    func topology(offset: Int, own: ClusterTopology? = nil) -> ClusterTopology {
         var order = Self.topologyOrder.filter { $0.nodeCounts.contains(nodeCount) }
         guard let own, own.nodeCounts.contains(nodeCount) else {
-            return order.element(offset, after: overlay.entryInOrder)
+            return order.element(offset, after: topology.entryInOrder)
         }
 
         let ownEntry = own.entryInOrder
         if !order.contains(ownEntry) { order.insert(ownEntry, at: 0) }
-        let nextEntry = order.element(offset, after: overlay.entryInOrder)
+        let nextEntry = order.element(offset, after: topology.entryInOrder)
         return nextEntry == ownEntry ? own : nextEntry
     }
 }
 
-extension Overlay {
+extension ClusterTopology {
     /// The entry that stands for this topology in the order: the topology without the user's edits
     /// and without a seed of its own. For a grid with an added link, it is the plain grid.
-    fileprivate var entryInOrder: Overlay { base.withDefaultSeed }
+    fileprivate var entryInOrder: ClusterTopology { base.withDefaultSeed }
 }

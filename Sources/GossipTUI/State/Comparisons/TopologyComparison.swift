@@ -48,7 +48,7 @@ struct TopologyComparison: Hashable {
 
     /// The words for the loser's worst origin: `grid's worst origin`.
     var worstOriginPhrase: String {
-        let name = loser.overlay.title
+        let name = loser.topology.title
         let hasAwkwardPossessive = name.hasSuffix("s") || name.contains(" ")
         return hasAwkwardPossessive ? "the worst origin for \(name)" : "\(name)'s worst origin"
     }

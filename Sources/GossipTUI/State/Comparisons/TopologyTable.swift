@@ -11,7 +11,7 @@ import Engine
 /// cluster's size before such edits.
 struct TopologyTable: Hashable {
     struct Row: Hashable {
-        let overlay: Overlay
+        let topology: ClusterTopology
         let nodeCount: Int
         let profile: FloodProfile
     }
@@ -30,7 +30,7 @@ struct TopologyTable: Hashable {
         init(_ scenario: Scenario) {
             let network = scenario.network
             // `baseNodeCount` is a fixed size before the edits; nil if the size is not fixed.
-            tableSize = scenario.overlay.baseNodeCount ?? scenario.nodeCount
+            tableSize = scenario.topology.baseNodeCount ?? scenario.nodeCount
             seed = scenario.seed
             // If all links are alike, any pair of nodes gives their latency.
             latency = network.latency(from: NodeID(0), to: NodeID(0)).meanMilliseconds
@@ -46,14 +46,14 @@ struct TopologyTable: Hashable {
     /// The user's own entry in the cycle of topologies that the key `t` steps through; nil until a
     /// topology is loaded or edited. A loaded graph is added to the cycle. An edited grid replaces
     /// the plain grid, and becomes the plain grid again if the user discards the edits.
-    private(set) var extraTopologyInCycle: Overlay?
+    private(set) var extraTopologyInCycle: ClusterTopology?
     /// All topologies so far, without repetitions, and with the present seed. Those that do not fit
     /// the table size have no row.
-    private var tried: [Overlay] = []
+    private var tried: [ClusterTopology] = []
     /// The conditions under which `rows` were computed; nil before the first update.
     private var conditions: Conditions?
     /// The topology history at the latest update, kept to notice when nothing has changed.
-    private var lastTopologyHistory: [Overlay] = []
+    private var lastTopologyHistory: [ClusterTopology] = []
 
     /// True if there is something to compare.
     var isShown: Bool { rows.count > 1 }
@@ -67,21 +67,21 @@ struct TopologyTable: Hashable {
     /// and would lack it.
     mutating func update(from runHistory: RunHistory, after predecessor: Scenario?) {
         let scenario = runHistory.run.currentScenario
-        let starts = [predecessor?.overlay, runHistory.run.scenario.overlay].compactMap(\.self)
-        let changes = runHistory.appliedEntries.compactMap(\.liveCommand.overlay)
-        update(topologyHistory: starts + changes + [scenario.overlay], in: scenario)
+        let starts = [predecessor?.topology, runHistory.run.scenario.topology].compactMap(\.self)
+        let changes = runHistory.appliedEntries.compactMap(\.command.topology)
+        update(topologyHistory: starts + changes + [scenario.topology], in: scenario)
     }
 
     /// Adds the topologies that the run has had, and computes the rows that are missing or out of
     /// date. `topologyHistory` lists them in order, and ends with that of `scenario`.
-    mutating func update(topologyHistory: [Overlay], in scenario: Scenario) {
+    mutating func update(topologyHistory: [ClusterTopology], in scenario: Scenario) {
         let present = Conditions(scenario)
         guard present != conditions || topologyHistory != lastTopologyHistory else { return }
 
         let reusableRows = present == conditions ? rows : []
         conditions = present
         lastTopologyHistory = topologyHistory
-        for overlay in topologyHistory { updateExtraTopology(with: overlay) }
+        for topology in topologyHistory { updateExtraTopology(with: topology) }
 
         tried = Self.distinctTopologies(in: tried + topologyHistory, seed: scenario.seed)
         let variants = tried.compactMap {
@@ -91,60 +91,66 @@ struct TopologyTable: Hashable {
         // A single topology has nothing to be compared with, so its profile is not computed.
         let shown = variants.count > 1 ? variants : []
         rows = shown.map { variant in
-            if let row = reusableRows.first(where: { $0.overlay == variant.overlay }) { return row }
+            if let row = reusableRows.first(where: { $0.topology == variant.topology }) {
+                return row
+            }
             return Row(
-                overlay: variant.overlay, nodeCount: variant.nodeCount,
+                topology: variant.topology, nodeCount: variant.nodeCount,
                 profile: FloodProfile(variant))
         }
-        currentRowIndex = rows.firstIndex { $0.overlay == scenario.overlay }
+        currentRowIndex = rows.firstIndex { $0.topology == scenario.topology }
     }
 
-    /// Returns `overlays` without repetitions, after giving each the `seed`. A random topology that
-    /// was tried with two seeds is thus kept once.
-    private static func distinctTopologies(in overlays: [Overlay], seed: UInt64) -> [Overlay] {
-        var distinct: [Overlay] = []
-        for overlay in overlays {
-            let seeded = overlay.seeded(seed)
+    /// Returns `topologies` without repetitions, after giving each the `seed`. A random topology
+    /// that was tried with two seeds is thus kept once.
+    private static func distinctTopologies(in topologies: [ClusterTopology], seed: UInt64)
+        -> [ClusterTopology]
+    {
+        var distinct: [ClusterTopology] = []
+        for topology in topologies {
+            let seeded = topology.seeded(seed)
             if !distinct.contains(seeded) { distinct.append(seeded) }
         }
         return distinct
     }
 
-    /// Returns a copy of `scenario` with the topology `overlay`; nil if that topology does not
+    /// Returns a copy of `scenario` with the topology `topology`; nil if that topology does not
     /// belong in the table for clusters of `tableSize` nodes.
-    private static func variant(of scenario: Scenario, with overlay: Overlay, tableSize: Int)
+    private static func variant(
+        of scenario: Scenario, with topology: ClusterTopology, tableSize: Int
+    )
         -> Scenario?
     {
-        guard let nodeCount = rowNodeCount(of: overlay, tableSize: tableSize) else { return nil }
+        guard let nodeCount = rowNodeCount(of: topology, tableSize: tableSize) else { return nil }
 
         var variant = scenario
-        variant.overlay = overlay
+        variant.topology = topology
         variant.nodeCount = nodeCount
         return variant
     }
 
-    /// Returns the number of nodes in the row of `overlay`; nil if it gets no row. A topology of
+    /// Returns the number of nodes in the row of `topology`; nil if it gets no row. A topology of
     /// fixed size must have the table size before or after its edits. For a table size of 25:
     ///
     ///     topology                        before edits   after edits   result
     ///     a plain grid                    not fixed      not fixed     25
     ///     a grid of 25 with a node added  25             26            26
     ///     a loaded graph of 30 nodes      30             30            nil
-    private static func rowNodeCount(of overlay: Overlay, tableSize: Int) -> Int? {
-        guard let sizeBeforeEdits = overlay.baseNodeCount,
-            let sizeAfterEdits = overlay.requiredNodeCount
+    private static func rowNodeCount(of topology: ClusterTopology, tableSize: Int) -> Int? {
+        guard let sizeBeforeEdits = topology.baseNodeCount,
+            let sizeAfterEdits = topology.requiredNodeCount
         else {
             // The size is not fixed, but a topology supports only a certain range of sizes.
-            return overlay.nodeCounts.contains(tableSize) ? tableSize : nil
+            return topology.nodeCounts.contains(tableSize) ? tableSize : nil
         }
         let fitsTable = sizeBeforeEdits == tableSize || sizeAfterEdits == tableSize
         return fitsTable ? sizeAfterEdits : nil
     }
 
-    private mutating func updateExtraTopology(with overlay: Overlay) {
+    private mutating func updateExtraTopology(with seeded: ClusterTopology) {
         // `topologyOrder` lists the standard topologies with the default seed, and `==` compares
         // seeds too.
-        let topology = overlay.withDefaultSeed
+        let topology = seeded.withDefaultSeed
         let isLoadedOrEdited = !Scenario.topologyOrder.contains(topology)
         let extraWithoutEdits = extraTopologyInCycle?.base.withDefaultSeed
         let discardsEdits = topology == extraWithoutEdits
@@ -163,10 +169,12 @@ struct TopologyTable: Hashable {
 
     /// Compares the topology of `snapshot` with the `previous` topology. Returns nil if the table
     /// lacks either.
-    func comparison(with previous: Overlay, in snapshot: ClusterSnapshot) -> TopologyComparison? {
+    func comparison(with previous: ClusterTopology, in snapshot: ClusterSnapshot)
+        -> TopologyComparison?
+    {
         // The rows have the present seed, but `previous` may have another, so ignore the seeds.
         let previousIndex = rows.firstIndex {
-            $0.overlay.withDefaultSeed == previous.withDefaultSeed
+            $0.topology.withDefaultSeed == previous.withDefaultSeed
         }
         guard let currentRowIndex, let previousIndex, previousIndex != currentRowIndex else {
             return nil
@@ -194,7 +202,7 @@ extension ClusterSnapshot {
 
 extension TopologyTable.Row {
     private struct Search: Equatable {
-        let overlay: Overlay
+        let topology: ClusterTopology
         let nodeCount: Int
         let origin: NodeID
     }
@@ -209,9 +217,9 @@ extension TopologyTable.Row {
             return flood.hopCount
         }
 
-        let key = Search(overlay: overlay, nodeCount: nodeCount, origin: origin)
+        let key = Search(topology: topology, nodeCount: nodeCount, origin: origin)
         return Self.hopCounts.value(for: key) {
-            var search = BreadthFirstSearch(overlay.neighbors(nodeCount: nodeCount))
+            var search = BreadthFirstSearch(topology.neighbors(nodeCount: nodeCount))
             return search.run(from: origin).hopCount
         }
     }

@@ -71,7 +71,7 @@ struct CommandGuesser {
         // The verb may be misspelt or abbreviated. The name of a topology, such as `heap`, is a
         // valid line by itself, so it counts as a command here.
         let names = TypedCommand.all.map(\.name)
-        let respelling = verb.closestMatch(among: names + Overlay.choices)
+        let respelling = verb.closestMatch(among: names + ClusterTopology.choices)
         let mayBeAbbreviation = verb.count >= Self.minAbbreviationLength
         let completion = mayBeAbbreviation ? names.first { $0.hasPrefix(verb) } : nil
         return [respelling, completion].compactMap(\.self)

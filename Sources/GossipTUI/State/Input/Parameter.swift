@@ -150,7 +150,7 @@ extension Parameter {
     /// Returns the phrase for a value that has a special meaning; nil for an ordinary value.
     private func specialPhrase(for value: String) -> String? {
         switch (name, value) {
-        case ("topology", _): Overlay.named(value)?.title ?? value
+        case ("topology", _): ClusterTopology.named(value)?.title ?? value
         // The arrow is a hint: the right arrow key steps to the preset of the challenge.
         case ("preset", "none"): "none (→ the challenge)"
         case ("rate", "0"), ("flood-publish-limit", "0"): "none"

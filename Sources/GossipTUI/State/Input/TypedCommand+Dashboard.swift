@@ -44,7 +44,7 @@ extension TypedCommand {
                 .filterLog(try LogFilter(words: arguments.nodeReferences, nodes: arguments.nodes)))
         },
         simple("view", choices: ViewKind.typeableKinds.map(\.rawValue), example: "nodes") {
-            try viewAliases[$0] ?? .view(.open(choice($0, of: "view")))
+            try .view(.open(choice($0, of: "view")))
         },
         simple("tab", choices: PaneKind.shortcuts.map(\.name), example: "load") { name in
             guard let shortcut = PaneKind.shortcuts.first(where: { $0.name == name }) else {
@@ -86,12 +86,6 @@ extension TypedCommand {
         simple("share", alone: .output(.share)),
         simple("help", alone: .help(.toggle)),
         simple("quit", alone: .quit),
-    ]
-
-    /// The names of views in earlier releases, which `view` still accepts but does not offer.
-    private static let viewAliases: [String: Action] = [
-        "projector": .view(.open(.map)), "everything": .view(.open(.statistics)),
-        "details": .view(.zoom(true)),
     ]
 
     // MARK: Parsing arguments

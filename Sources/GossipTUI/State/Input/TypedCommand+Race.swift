@@ -94,8 +94,8 @@ extension TypedCommand {
         do {
             let scenario = try present.changed(by: ["topology", word])
             // A topology that is given in another way, such as a file, is shown by its title.
-            let isTopologyName = Overlay.named(word) != nil
-            let name = isTopologyName ? word : scenario.overlay.title
+            let isTopologyName = ClusterTopology.named(word) != nil
+            let name = isTopologyName ? word : scenario.topology.title
             return Rival(word: word, scenario: scenario, name: name)
         } catch {
             // If the user clearly meant a graph, the error about that graph is more exact.
@@ -115,9 +115,9 @@ extension TypedCommand {
         guard !present.broadcastProtocol.usesTopology else { return }
 
         // Reject a rival that differs only in the topology, which this protocol ignores.
-        for rival in scenarios.dropFirst() where rival.overlay != present.overlay {
+        for rival in scenarios.dropFirst() where rival.topology != present.topology {
             var rivalOnSameTopology = rival
-            rivalOnSameTopology.overlay = present.overlay
+            rivalOnSameTopology.topology = present.topology
             guard rivalOnSameTopology == present else { continue }
             throw ValidationError(
                 "\(present.raceName) uses no topology, so both would tie: "
@@ -157,6 +157,6 @@ extension TypedCommand {
     /// Returns the kind of gossip, such as "push", if gossip alone spreads the values of
     /// `scenario`; otherwise its topology, such as "grid".
     private static func gossipOrTopologyName(of scenario: Scenario) -> String {
-        BareWord.gossipOnlyModeName(of: scenario) ?? scenario.overlay.title
+        BareWord.gossipOnlyModeName(of: scenario) ?? scenario.topology.title
     }
 }

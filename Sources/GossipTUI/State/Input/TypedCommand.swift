@@ -197,7 +197,7 @@ struct TypedCommand: Sendable {
 
     /// Returns the action that applies the `commands` of one line. A line that broadcasts or alters
     /// a message yields exactly one command, which has an action of its own.
-    private static func commandAction(applying commands: [LiveCommand]) -> Action {
+    private static func commandAction(applying commands: [ClusterCommand]) -> Action {
         switch commands.first {
         case .broadcast(let node)?: .cluster(.broadcast(at: node))
         case .message(let command)?: .message(.alter(command.effect, command.target))
@@ -213,10 +213,10 @@ struct TypedCommand: Sendable {
         // The commands of a run are recorded for replay, and they cannot name a protocol file. So
         // another file needs a new run, as does a setting that a running cluster cannot adopt.
         let keepsProtocolFile = changed.protocolFile == scenario.protocolFile
-        guard keepsProtocolFile, let changes = changed.liveChanges(from: scenario) else {
+        guard keepsProtocolFile, let changes = changed.changes(from: scenario) else {
             return .run(.restart(changed))
         }
-        return .cluster(.commands(changes.map(LiveCommand.change)))
+        return .cluster(.commands(changes.map(ClusterCommand.change)))
     }
 
     // MARK: Errors
@@ -232,7 +232,7 @@ struct TypedCommand: Sendable {
 
     private static func unknownCommand(_ name: String) -> ValidationError {
         let advice = name.didYouMeanSuffix(
-            among: all.map(\.name) + Overlay.choices, or: ": press : and Tab for a list")
+            among: all.map(\.name) + ClusterTopology.choices, or: ": press : and Tab for a list")
         return ValidationError("there is no command '\(name)'" + advice)
     }
 

@@ -56,7 +56,7 @@ enum SteadyLoad {
             scenario.nodeCount <= limit.nodeCount
         else { return false }
 
-        let oneWayLinks = scenario.overlay.neighbors(nodeCount: scenario.nodeCount).joined()
+        let oneWayLinks = scenario.topology.neighbors(nodeCount: scenario.nodeCount).joined()
         return oneWayLinks.count <= limit.oneWayLinkCount
     }
 }

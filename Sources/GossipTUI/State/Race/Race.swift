@@ -68,7 +68,7 @@ struct Race: Hashable {
         let fullNames = scenarios.indices.map { index -> String in
             if let name = given[index] {
                 // The user types `total` for the topology that links all nodes. Show its title.
-                return name == Overlay.total.name ? Overlay.total.title : name
+                return name == ClusterTopology.total.name ? ClusterTopology.total.title : name
             }
             let distinctive = phrases[index].filter { phrase in
                 let isSharedByAll = phrases.allSatisfy { $0.contains(phrase) }

@@ -214,7 +214,7 @@ struct ChangeSummaryPane: Pane {
             let heading = StyledText("\(plot.unit) to the last node", .title)
             let dotLegend = StyledText.label("each \(plot.dot) is one starting node")
             let starLegend = plot.star(depth: depth).map {
-                $0 + .label(" from this node, \(topologies.loser.overlay.title) is faster")
+                $0 + .label(" from this node, \(topologies.loser.topology.title) is faster")
             }
             let headings: [StyledText] = [.empty, .joining([heading, dotLegend], within: columns)]
             return headings + plot.lines(depth: depth) + [starLegend].compactMap(\.self)

@@ -51,7 +51,7 @@ struct OriginPlot {
         unit = scale.unit
 
         let nameLimit = max(Self.minNameLimit, columns / 3)
-        let names = winnerAndLoser.map { $0.overlay.title.shortened(to: nameLimit) }
+        let names = winnerAndLoser.map { $0.topology.title.shortened(to: nameLimit) }
 
         let hasCommonOrigin = comparison.origin != nil
         guard hasCommonOrigin,
@@ -65,14 +65,14 @@ struct OriginPlot {
         let exceptions = Set(
             comparison.floodsWhereLoserIsFaster().map { loserFlood, _ in loserFlood.origin })
         rows = zip(winnerAndLoser, names).map { topology, name in
-            let isLoser = topology.overlay == comparison.loser.overlay
+            let isLoser = topology.topology == comparison.loser.topology
             var bins = [Bin](repeating: Bin(), count: axis.binCount)
             for flood in topology.profile.floods {
                 let index = axis.binIndex(of: scale.length(of: flood))
                 bins[index].count += 1
                 if isLoser && exceptions.contains(flood.origin) { bins[index].starCount += 1 }
             }
-            let isPresent = topology.overlay == scenario.overlay
+            let isPresent = topology.topology == scenario.topology
             return Row(
                 name: StyledText(name, isPresent ? .metric : .plain), bins: bins,
                 style: isPresent ? .bar : .plain)

@@ -82,12 +82,12 @@ extension ScenarioDifference {
     /// Returns the title of a side's topology or, if both have the same title, `old links` or
     /// `new links`.
     private func topologyPart(on side: ComparisonSide) -> SideLabel {
-        guard scenarios.differs(in: \.overlay.title) else {
+        guard scenarios.differs(in: \.topology.title) else {
             return SideLabel("\(side.oldOrNew) links", article: "the ")
         }
-        let overlay = scenarios[side].overlay
+        let topology = scenarios[side].topology
         return SideLabel(
-            long: overlay.title, short: overlay.title, phrase: "on \(overlay.nameInSentence)")
+            long: topology.title, short: topology.title, phrase: "on \(topology.nameInSentence)")
     }
 
     /// Returns the parts that describe a side's rule: `flood, 50 ms batches, push gossip`. A rule

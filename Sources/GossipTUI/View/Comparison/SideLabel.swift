@@ -70,7 +70,7 @@ extension SideLabel {
     }
 }
 
-extension Overlay {
+extension ClusterTopology {
     /// The title within a sentence: `the grid`, but `tree4`.
     var nameInSentence: String {
         if self == .total { return "the everyone-to-everyone topology" }

@@ -106,7 +106,7 @@ struct TopologiesPane: Pane {
     /// topologies are chosen first, and then the others from the end of the table.
     private func shownTopologies(count: Int) -> [Int] {
         let baseline = ranking?.graphs.baseline
-        let previousIndex = table.rows.firstIndex { $0.overlay == baseline?.overlay }
+        let previousIndex = table.rows.firstIndex { $0.topology == baseline?.topology }
         let presentIndex = table.currentRowIndex
         let compared = [presentIndex, previousIndex].compactMap(\.self)
         let others = table.rows.indices.reversed().filter { !compared.contains($0) }

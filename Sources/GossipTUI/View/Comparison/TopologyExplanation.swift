@@ -37,9 +37,9 @@ struct TopologyExplanation {
     private var protocolFloods: Bool { scenario.broadcastProtocol.rule.floods }
 
     /// The names within a sentence: `the grid`.
-    var names: Pair<String> { graphs.map(\.overlay.nameInSentence) }
+    var names: Pair<String> { graphs.map(\.topology.nameInSentence) }
     /// The bare names, for short wordings: `grid`.
-    private var titles: Pair<String> { graphs.map(\.overlay.title) }
+    private var titles: Pair<String> { graphs.map(\.topology.title) }
 
     private var hasOtherSettings: Bool { measurement.change.difference.changesSeveralSettings }
 
@@ -132,8 +132,8 @@ struct TopologyExplanation {
     /// The sentence that compares the times of the slowest paths; empty if they are equal.
     private var slowestPaths: [String] {
         guard !prediction.isTie else { return [] }
-        let winner = prediction.winner.overlay
-        let loser = prediction.loser.overlay
+        let winner = prediction.winner.topology
+        let loser = prediction.loser.topology
         return [
             "The slowest path is shorter on \(winner.nameInSentence) than on "
                 + "\(loser.nameInSentence).", "\(winner.title) has shorter paths.",
@@ -209,7 +209,7 @@ struct TopologyExplanation {
             winnerCounts.lowerBound > loserCounts.upperBound
         else { return [] }
 
-        let winner = prediction.winner.overlay.nameInSentence
+        let winner = prediction.winner.topology.nameInSentence
         return [
             "However, \(winner) sends \(winnerCounts.grouped) messages per value instead "
                 + "of \(loserCounts.grouped).", "But \(winner) sends more messages.",
@@ -226,13 +226,13 @@ struct TopologyExplanation {
 
     /// The reason for the heap's short paths.
     private var heapDoubling: [String] {
-        let heapWins = prediction.winner.overlay == .heap && !prediction.isTie
+        let heapWins = prediction.winner.topology == .heap && !prediction.isTie
         guard heapWins, prediction.areGraphsComparable, hasEqualLinks else { return [] }
 
         // The map of a large heap already shows how the reach doubles, so against the grid the
         // sentence compares the growth instead.
         let mapShowsDoubling = snapshot.isLargeTreeTopology
-        if mapShowsDoubling, prediction.loser.overlay == .grid { return Self.growthWordings }
+        if mapShowsDoubling, prediction.loser.topology == .grid { return Self.growthWordings }
         return [
             "In the heap, each hop reaches up to twice as many nodes as the hop before.",
             "The heap's reach can double with each hop.",

@@ -127,7 +127,7 @@ struct TopologyTableText {
         // send empty batches send messages even without a value, so they get no such count.
         let messages = sendsEmptyBatches ? nil : profile.hops?.floodMessageCounts.grouped
         return Entry(
-            name: row.overlay.title,
+            name: row.topology.title,
             figures: [profile.linkCount.grouped, hops ?? "–", time ?? "–", messages ?? "–"])
     }
 }

@@ -29,8 +29,8 @@ struct TopologyVerdict: Equatable {
     /// The topology to which the user has changed. It may be the winner or the loser.
     private var present: TopologyTable.Row { ranking.graphs.changed }
     private var isPresentFaster: Bool { ranking.winningSide == .changed && !ranking.isTie }
-    private var winnerName: String { winner.overlay.title }
-    private var loserName: String { loser.overlay.title }
+    private var winnerName: String { winner.topology.title }
+    private var loserName: String { loser.topology.title }
 
     /// True if all links have the same latency, so that hops decide. Otherwise the time of the
     /// slowest path at mean latencies takes their place.
@@ -124,7 +124,7 @@ struct TopologyVerdict: Equatable {
         guard protocolFloods, lowCount < highCount else {
             return ["\(both).", "At worst, it is a tie."]
         }
-        let name = cheaper.overlay.title
+        let name = cheaper.topology.title
         return [
             "\(both), but \(name) sends \(lowCount.groupedWithNoun("message")), not \(highCount.grouped).",
             "A tie at worst; \(name) is cheaper.",
@@ -162,7 +162,7 @@ struct TopologyVerdict: Equatable {
         guard let (loserFlood, winnerFlood) = shortest else { return [] }
 
         // A topology may come with its own names for the nodes.
-        let loserNodeNames = loser.overlay.nodeNames
+        let loserNodeNames = loser.topology.nodeNames
         let nodeNames = loserNodeNames.list.isEmpty ? names : loserNodeNames
         let node = nodeNames[loserFlood.origin]
         let example = exceptions.count > 1 ? "such as \(node)" : node
@@ -205,5 +205,5 @@ struct TopologyVerdict: Equatable {
 }
 
 extension TopologyTable.Row {
-    fileprivate var isEditedByUser: Bool { !overlay.edits.isEmpty }
+    fileprivate var isEditedByUser: Bool { !topology.edits.isEmpty }
 }

@@ -63,7 +63,7 @@ enum MapView: DashboardView {
     static func footer(in state: DashboardState) -> FooterKeys {
         let run = state.run
         let hasSelectedMessage = run.selectedMessage != nil
-        let hasEditedTopology = !run.cluster.snapshot.overlay.edits.isEmpty
+        let hasEditedTopology = !run.cluster.snapshot.topology.edits.isEmpty
 
         var actions = hasSelectedMessage ? FooterKeys.messageCommands : []
         actions += [.menu(.open), .cluster(.nextTopology), .cluster(.togglePartition)]
@@ -155,7 +155,7 @@ enum MapView: DashboardView {
         // Real nodes may use other links than those of the topology that they were given.
         pane.hasRealNodes = cluster.realNodes != nil
         if pane.hasRealNodes {
-            let given = snapshot.scenario.overlay.neighbors(nodeCount: snapshot.scenario.nodeCount)
+            let given = snapshot.scenario.topology.neighbors(nodeCount: snapshot.scenario.nodeCount)
             pane.hasObservedLinks = snapshot.neighbors != given
         }
         return pane

@@ -59,7 +59,7 @@ struct MessageCostText {
     private var remarkOnArticle: [String] {
         let article = NamedScenario.blogHeapBatched.scenario
         let broadcast = snapshot.scenario.broadcastProtocol
-        guard snapshot.scenario.overlay == article.overlay, broadcast.rule.floods,
+        guard snapshot.scenario.topology == article.topology, broadcast.rule.floods,
             broadcast.batching.interval == article.broadcastProtocol.batching.interval
         else { return [] }
 

@@ -139,17 +139,17 @@ struct RaceCommentary {
             return "the worst origin for \(names[worst.side])"
         }
         let centredCluster = clusters.first { Self.isInMiddle(node, of: $0) }
-        return centredCluster.map { "in the middle of the \($0.overlay.title)" }
+        return centredCluster.map { "in the middle of the \($0.topology.title)" }
     }
 
     /// Returns true if `node` is in the middle of the cluster's topology. Returns false in a tiny
     /// cluster, and if values ignore the links, for example because they go to random nodes.
     private static func isInMiddle(_ node: NodeID, of cluster: ClusterSnapshot) -> Bool {
         let nodeCount = cluster.neighbors.count
-        guard nodeCount >= minNodesWithMiddle, !cluster.valuesIgnoreOverlayLinks else {
+        guard nodeCount >= minNodesWithMiddle, !cluster.valuesIgnoreTopology else {
             return false
         }
-        return cluster.overlay.centralNodes(nodeCount: nodeCount).contains(node)
+        return cluster.topology.centralNodes(nodeCount: nodeCount).contains(node)
     }
 
     // MARK: Why the leader was first

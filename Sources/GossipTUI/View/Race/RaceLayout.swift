@@ -85,16 +85,16 @@ struct RaceLayout {
         let heapColumns = 46
         let gridColumns = 34
 
-        let overlays = race.scenarios.map(\.overlay)
+        let topologies = race.scenarios.map(\.topology)
         let isSmall = race.scenarios.allSatisfy {
             $0.nodeCount <= ClusterLayout.maxNodeCountWithPartialLinks
         }
-        let isGridAgainstHeap = Set(overlays) == [.grid, .heap]
+        let isGridAgainstHeap = Set(topologies) == [.grid, .heap]
         let bothFit = area.columns >= heapColumns + gridColumns
         let halfSufficesForHeap = area.columns >= 2 * heapColumns
         guard isGridAgainstHeap, isSmall, bothFit, !halfSufficesForHeap else { return area.halves }
 
-        let leftColumns = overlays[0] == .heap ? heapColumns : area.columns - heapColumns
+        let leftColumns = topologies[0] == .heap ? heapColumns : area.columns - heapColumns
         return [area.leftColumns(leftColumns), area.droppingColumns(leftColumns)]
     }
 

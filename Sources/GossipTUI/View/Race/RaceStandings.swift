@@ -123,7 +123,7 @@ struct RaceStandings {
     private var wordingsOnGrowth: [String] {
         guard isLargeFlood, race.scenarios.count == 2,
             winCounts[ranking[0]] > winCounts[ranking[1]],
-            ranking.map({ race.scenarios[$0].overlay }) == [.heap, .grid],
+            ranking.map({ race.scenarios[$0].topology }) == [.heap, .grid],
             race.scenarios.allSatisfy(\.network.hasSingleMeanLatency)
         else { return [] }
 

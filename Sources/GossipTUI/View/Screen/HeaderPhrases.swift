@@ -96,9 +96,9 @@ struct HeaderPhrases {
             return real.phrases(in: snapshot, isBrief: isBrief).map { ScenarioPhrase(.other, $0) }
         }
 
-        // Nodes may be seen to use another topology (overlay) than they were given.
+        // Nodes may be seen to use another topology than they were given.
         var scenario = snapshot.scenario
-        scenario.overlay = snapshot.observedOverlay ?? scenario.overlay
+        scenario.topology = snapshot.observedTopology ?? scenario.topology
 
         let omitted = omittedTopics(in: snapshot)
         let kept = scenario.phrases(isBrief: isBrief).filter { !omitted.contains($0.topic) }
@@ -109,11 +109,6 @@ struct HeaderPhrases {
         if scenario.workload.isRapidlyPaced {
             emphasizeLoad(in: &phrases, of: scenario, isBrief: isBrief)
         }
-
-        // A scenario that selects a flawed model of an earlier release says so first.
-        if let legacy = scenario.legacyPhrase {
-            phrases.insert(ScenarioPhrase(.legacyModel, legacy), at: 0)
-        }
         return phrases
     }
 
@@ -121,7 +116,7 @@ struct HeaderPhrases {
     /// no effect, and the default seed.
     private static func omittedTopics(in snapshot: ClusterSnapshot) -> [ScenarioPhrase.Topic] {
         var topics: [ScenarioPhrase.Topic] = [.noRepair]
-        if snapshot.isTopologyUnused, snapshot.observedOverlay == nil { topics.append(.topology) }
+        if snapshot.isTopologyUnused, snapshot.observedTopology == nil { topics.append(.topology) }
         if snapshot.scenario.seed == defaultSeed { topics.append(.seed) }
         return topics
     }

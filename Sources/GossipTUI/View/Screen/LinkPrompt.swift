@@ -44,7 +44,7 @@ struct LinkPrompt {
 
         // A link that the user has added is removed, and not cut.
         let removesLink =
-            dragEffect == .link || snapshot.overlay.hasAddedLink(between: source, and: target)
+            dragEffect == .link || snapshot.topology.hasAddedLink(between: source, and: target)
         return removesLink
             ? "release to unlink \(ends)" : "release to cut or heal the link between \(ends)"
     }

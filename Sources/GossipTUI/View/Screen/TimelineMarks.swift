@@ -43,7 +43,7 @@ struct TimelineMarks {
                 batching = next.batching
                 marks.append((mark.instant, keyMark(of: .cluster(.cycleBatchInterval))))
             case .changed(let change):
-                let changesTopology = change.overlay != nil
+                let changesTopology = change.topology != nil
                 let openCommandLine = Action.input(.openCommandLine(""))
                 let action: Action = changesTopology ? .cluster(.nextTopology) : openCommandLine
                 marks.append((mark.instant, keyMark(of: action)))
@@ -64,7 +64,7 @@ struct TimelineMarks {
     }
 }
 
-extension RunEvent {
+extension TraceEvent {
     /// Returns the timeline symbol for a fault or a recovery; nil for other events. The events
     /// `cut` and `impaired` list the faults now in effect, so an empty list is a recovery.
     fileprivate func faultMark(in glyphs: ClusterGlyphs) -> Cell? {

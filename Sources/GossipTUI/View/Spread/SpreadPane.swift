@@ -153,7 +153,7 @@ extension SpreadPane {
         let previous = topologies.graphs.baseline
         guard let flood = previous.profile.floods.first(where: { $0.origin == origin })
         else { return nil }
-        return (previous.overlay.title, flood.hopCount)
+        return (previous.topology.title, flood.hopCount)
     }
 
     /// Returns the reason why there is no tree, and the key that helps, if any.

@@ -41,7 +41,7 @@ struct LatencyPane: Pane {
     /// are expected: while clients send at random, or if deliveries add a bar with each hop.
     var isSingleBar: Bool {
         let scenario = snapshot.scenario
-        let hasBarForEachHop = measure == .delivery && scenario.overlay != .total
+        let hasBarForEachHop = measure == .delivery && scenario.topology != .total
         guard !scenario.workload.sendsAtRandomTimes, !hasBarForEachHop else { return false }
 
         guard let shortest = latencies.minimum, let longest = latencies.maximum else { return true }

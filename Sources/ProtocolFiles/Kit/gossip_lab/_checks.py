@@ -18,11 +18,9 @@ from ._sets import unstable_order
 _COMPARED_BYTES = 4_096
 
 
-def refuse(problem: str | None, live: LiveNode) -> None:
-    """Ends the run if there is a problem. Version 0.8.0 checked less, so its runs only warn."""
-    if problem and live.context.is_legacy:
-        warn(problem)
-    elif problem:
+def refuse(problem: str | None) -> None:
+    """Ends the run if there is a problem."""
+    if problem:
         raise ProtocolError(problem)
 
 
@@ -62,8 +60,7 @@ def check_repeatability(live: LiveNode, run_again: Callable[[], LiveNode], state
         )
         refuse(
             f"the same event had different {subject} in two tries, so a run could not be "
-            f"repeated or rewound: {advice}",
-            live,
+            f"repeated or rewound: {advice}"
         )
     for warning in unstable:
         warn(warning)

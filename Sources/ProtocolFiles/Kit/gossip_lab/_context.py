@@ -49,8 +49,6 @@ class Context:
     value_size = property(operator.attrgetter("connections.value_size"))
 
     def __init__(self, handlers: frozenset[str], id: int, node_count: int) -> None:
-        #: True if the node runs with `--legacy-copying`.
-        self.is_legacy = False
         self.handlers = handlers
         self.id = id
         self.node_count = node_count
@@ -59,7 +57,7 @@ class Context:
         self.held: dict[int, int] = {}
         #: The node has heard of no value with this number or a higher one.
         self.value_limit = 0
-        #: The arguments of pending timers, by keys from 1: a tuple, or with `is_legacy` its pickle.
+        #: The arguments of pending timers, by keys from 1.
         self.arguments: dict[int, Any] = {}
         self.last_key = 0
         self.begin(0, 0)
@@ -136,7 +134,7 @@ class Context:
         if about is not _ABSENT:
             about = _values(about, "about")
         if numbers is not _ABSENT:
-            numbers = _numbers(_listed(numbers, "numbers") if self.is_legacy else numbers, data)
+            numbers = _numbers(numbers, data)
         if type(verb) is not str or verb not in self.handlers:
             if not isinstance(verb, str):
                 raise ProtocolError(

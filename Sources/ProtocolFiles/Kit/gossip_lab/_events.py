@@ -18,7 +18,7 @@ from ._fields import fields_of, slot_names
 from ._message import ATOMS, Message
 from ._node import GIVEN, Node
 from ._sets import SetRebuilder
-from ._storage import LegacyStorage, Storage
+from ._storage import Storage
 
 SCALARS = (bool, int, float, str)
 # The flag of a code object that takes *args.
@@ -72,7 +72,6 @@ class LiveNode:
         self.node = protocol.__new__(protocol)
         self.node._context = self.context = context
         self.storage = storage
-        context.is_legacy = isinstance(storage, LegacyStorage)
         self.sets = SetRebuilder(storage.indices)
         self.event_count = 0
         #: True if the latest event has changed the mark or the links.
@@ -101,8 +100,6 @@ class LiveNode:
 
     def fire(self, handler: str, key: int) -> None:
         arguments = self.context.arguments.pop(key, ())
-        if type(arguments) is bytes:
-            arguments = self.storage.load(arguments, self.node)
         try:
             getattr(self.node, handler)(*arguments)
         except TypeError:
@@ -128,9 +125,6 @@ class LiveNode:
 
     def _kept(self, arguments: tuple[Any, ...], timer: str) -> Any:
         """Returns the arguments of a new timer in the form in which they wait."""
-        if self.context.is_legacy:
-            with self._naming_failures():
-                return self.storage.dump(arguments, self.node)
         originals: list[Any] = []
         copies = _copied(arguments, originals)
         if originals:
@@ -168,12 +162,11 @@ class LiveNode:
 
         A restored set may have another order, so the straight run must use it, too.
         """
-        fields = vars(self.node) if self.context.is_legacy else fields_of(self.node)
+        fields = fields_of(self.node)
         lasting = [getattr(self.context, name) for name in _LASTING]
         with self._naming_failures():
             stored = self.storage.dump((fields, lasting, self.event_count, self.shown), self.node)
-            if not self.context.is_legacy:
-                _aliases.check_views(self.storage.arrays, self.node)
+            _aliases.check_views(self.storage.arrays, self.node)
             self.restore(stored)
         return stored
 
@@ -183,30 +176,18 @@ class LiveNode:
         self.shown = _NOTHING_SHOWN if shown == _NOTHING_SHOWN else shown
         for name, value in zip(_LASTING, lasting):
             setattr(context, name, value)
-        if context.is_legacy:
-            # The order of this set must not depend on the number of checkpoints.
-            disconnected = frozenset(sorted(context.disconnected))
-            context.connections = context.connections._replace(disconnected=disconnected)
         self.sets = SetRebuilder(self.storage.indices)
 
     def settle(self, fields: dict[str, Any]) -> None:
         """Does the part of a checkpoint that results depend on, after an event without one."""
-        if self.context.is_legacy:
-            with self._naming_failures():
-                self._load_fields(self.storage.dump((fields,), self.node))
-            return
         # A variable with a field's value would count as another reference to a set.
         for name in fields:
             if type(fields[name]) not in ATOMS:
                 return self.sets.rebuild(fields)
 
-    def _next_node(self) -> Node:
-        """Returns the object that gets the fields of a checkpoint."""
-        return self.node
-
     def _load_fields(self, stored: bytes) -> list[Any]:
         """Gives the node the fields at the start of a stored tuple, and returns the rest."""
-        node: Any = self._next_node()
+        node: Any = self.node
         rest: list[Any]
         fields, *rest = self.storage.load(stored, node)
         for name in slot_names(node.__class__):
@@ -214,7 +195,6 @@ class LiveNode:
                 setattr(node, name, fields.pop(name))
         # Python finds an attribute much faster if its name is interned.
         node.__dict__ = {_interned(name): value for name, value in fields.items()}
-        self.node = node
         return rest
 
     @contextlib.contextmanager

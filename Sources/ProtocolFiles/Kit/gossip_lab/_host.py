@@ -13,7 +13,6 @@ from ._errors import warn
 from ._events import LiveNode
 from ._frames import MESSAGE, START, STOP, TIMER, VALUES, Effects, Event
 from ._message import received
-from ._node import Node
 from ._output import Output
 from ._program import Program
 from ._random import GENERATOR
@@ -54,14 +53,6 @@ class Slot(LiveNode):
         self.origin = checkpoint if is_first or not is_early else None
         self.field_count = len(vars(self.node))
 
-    def _next_node(self) -> Node:
-        if not self.context.is_legacy:
-            return self.node
-        # In version 0.8.0, each event had a new node, so the cache of a method was never stale.
-        node = self.node.__new__(type(self.node))
-        node._context = self.context
-        return node
-
 
 class Host:
     """Keeps nodes alive in numbered slots."""
@@ -81,9 +72,9 @@ class Host:
         self._settings = "{}"
 
     def restore(
-        self, slot: int, identity: tuple[int, int, bool], settings: str, checkpoint: bytes
+        self, slot: int, identity: tuple[int, int], settings: str, checkpoint: bytes
     ) -> None:
-        """Puts a node into a slot. `identity` is its id, the node count, and `is_legacy`."""
+        """Puts a node into a slot. `identity` is its id and the node count."""
         if not self.slots:
             self.program.caches.reset()
         self._configure(settings)
@@ -148,14 +139,13 @@ class Host:
     def _configure(self, settings: str) -> None:
         if settings != self._settings:
             if self.latest:
-                _checks.refuse(self.program.shared.problem(), self.latest)
+                _checks.refuse(self.program.shared.problem())
             self.program.configure(json.loads(settings))
             self._settings = settings
 
-    def _create(self, id: int, node_count: int, is_legacy: bool, checkpoint: bytes) -> Slot:
+    def _create(self, id: int, node_count: int, checkpoint: bytes) -> Slot:
         program = self.program
-        storage = program.legacy_storage if is_legacy else program.storage
-        live = Slot(program.protocol, Context(program.handlers, id, node_count), storage)
+        live = Slot(program.protocol, Context(program.handlers, id, node_count), program.storage)
         live.settings = self._settings
         if checkpoint:
             live.restore(checkpoint)
@@ -198,7 +188,7 @@ class Host:
         self._run(live, event)
         if live.context.sends or live.context.timers:
             warn("the run is over, so messages and timers of on_stop are dropped")
-        _checks.refuse(self.program.shared.problem(is_thorough=live.context.id == 0), live)
+        _checks.refuse(self.program.shared.problem(is_thorough=live.context.id == 0))
         self.program.caches.check()
 
     def _run_and_check(self, live: Slot, origin: bytes, event: Event) -> None:
@@ -207,7 +197,7 @@ class Host:
         untouched = marshal.dumps(event, 2)
         live.origin = GENERATOR.given_seed = None
         self._run(live, event)
-        _checks.refuse(self.program.shared.problem(), live)
+        _checks.refuse(self.program.shared.problem())
         self.program.caches.check()
         _checks.check_seed(is_start=event[0] == START)
         if event[0] == START:
@@ -215,7 +205,7 @@ class Host:
 
         def run_again() -> Slot:
             context = live.context
-            twin = self._create(context.id, context.node_count, context.is_legacy, origin)
+            twin = self._create(context.id, context.node_count, origin)
             with self.output.muted():
                 self._run(twin, marshal.loads(untouched))
             self.latest = live

@@ -15,7 +15,7 @@ from ._outline import Outline
 from ._random import GlobalGenerators
 from ._shared import SharedState
 from ._sources import Sources
-from ._storage import LegacyStorage, Storage, classes_of
+from ._storage import Storage, classes_of
 
 _VERB_LISTS = ("reliable_verbs", "repair_verbs")
 # The flags of a code object whose call only creates an object.
@@ -61,7 +61,6 @@ class Program:
         self.shared = SharedState(sources.modules, self.outline)
         self.storage = Storage(sources.modules)
         self.caches = Caches(sources.modules)
-        self.legacy_storage = LegacyStorage(sources.modules)
         #: True if `on_stop` is for the end of the run. If the file has a verb or a timer called
         #: "stop", `on_stop` is its handler, and does not run at the end. That is assumed if
         #: `on_stop` needs arguments, if `send` or `after` gets the literal "stop", or if the file
@@ -79,7 +78,6 @@ class Program:
         records = [] if "record" in self._owners else self.outline.literals("record")
         return {
             "hash": self.sources.hash,
-            "legacy_hash": self.sources.legacy_hash,
             "sources": texts,
             "summary": (self.protocol.__doc__ or "").strip().partition("\n")[0],
             "handlers": sorted(self.handlers),

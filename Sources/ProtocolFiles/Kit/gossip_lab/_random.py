@@ -6,7 +6,7 @@ import contextlib
 import importlib
 import random
 from collections.abc import Callable
-from types import FunctionType, MethodType, SimpleNamespace
+from types import SimpleNamespace
 from typing import Any
 
 _MASK = (1 << 64) - 1
@@ -54,14 +54,6 @@ GENERATOR = SplitMix64()
 REDIRECTED = SimpleNamespace()
 #: The generator of the module `random` itself, which libraries such as networkx use directly.
 LOADING_GENERATOR: random.Random = vars(random)["_inst"]
-
-
-def is_module_function(value: Any) -> bool:
-    """Returns true for `random.choice` and the like, but not for `self.random.choice`."""
-    name = value.__name__ if isinstance(value, (FunctionType, MethodType)) else ""
-    return name in vars(REDIRECTED) and any(
-        value is getattr(space, name) for space in (random, REDIRECTED)
-    )
 
 
 class GlobalGenerators:

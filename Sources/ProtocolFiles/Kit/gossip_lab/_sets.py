@@ -1,7 +1,7 @@
 """The order of the sets in a node's fields.
 
-A set's order depends on its history, and a checkpoint rebuilds it. Stored runs of version 0.9.0
-depend on the sets of small fields being rebuilt after every event, too.
+A set's order depends on its history, and a checkpoint rebuilds it. The sets of small fields are
+rebuilt after every event, too. That order is a part of the results of stored runs.
 """
 
 from __future__ import annotations

@@ -48,10 +48,7 @@ class SharedState:
     def _advice(self, name: str) -> str:
         variable = name.rpartition(".")[2]
         if field := self._outline.field_set_to(variable):
-            return (
-                f"give self.{field} a copy, such as copy.deepcopy({variable}), or add "
-                "'--legacy-copying' for a file of version 0.8.0"
-            )
+            return f"give self.{field} a copy, such as copy.deepcopy({variable})"
         return (
             f"create self.{variable} in on_start, or report a result with self.record(name, number)"
         )

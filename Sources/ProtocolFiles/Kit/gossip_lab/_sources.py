@@ -27,16 +27,10 @@ class Sources:
         self.modules: list[ModuleType] = []
         #: The functions that get a library as soon as it is imported, by its name.
         self.import_hooks: dict[str, Callable[[ModuleType], None]] = {}
-        self._on_search_path: set[str] = set()
 
     @property
     def hash(self) -> str:
         return _hash(self.texts.values())
-
-    @property
-    def legacy_hash(self) -> str:
-        """The hash of version 0.8.0, which leaves out the files that `sys.path` leads to."""
-        return _hash(text for file, text in self.texts.items() if file not in self._on_search_path)
 
     def find_spec(self, name: str, path: Any, target: Any = None) -> Any:
         found = importlib.machinery.PathFinder.find_spec(name, path)
@@ -47,8 +41,6 @@ class Sources:
         is_installed = file.startswith(_STANDARD_LIBRARY) or f"-packages{os.sep}" in file
         if file.endswith(".py") and not is_installed and os.path.isfile(file):
             vars(found)["loader"] = self
-            if file not in self.texts:
-                self._on_search_path.add(file)
         elif name in self.import_hooks:
             _call_after_import(found.loader, self.import_hooks.pop(name))
         return found

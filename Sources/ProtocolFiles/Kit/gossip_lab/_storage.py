@@ -19,16 +19,11 @@ from collections.abc import Iterable, Iterator
 from types import CellType, CodeType, FunctionType, MethodType, ModuleType
 from typing import Any
 
-from ._context import Context
-from ._errors import ProtocolError, warn
+from ._errors import ProtocolError
 from ._node import Node
-from ._random import LOADING_GENERATOR, is_module_function
 
 _IMMUTABLE = (object, str, bytes, float, tuple, FunctionType, ModuleType)
-_COPIED_CONTEXT = ("connections", "held", "value_limit", "now", "is_legacy")
 _FILE_MODULES = ("_io", "_csv")
-# The objects to which the pickle that `LegacyStorage` is loading may refer.
-_REFERENCES: list[Any] = []
 # A linked list, such as a chain of blocks, takes several levels for each link.
 _RECURSION_LIMIT = 10_000
 
@@ -56,14 +51,13 @@ class Storage:
         self.indices = {id(constant): index for index, constant in enumerate(self.constants)}
         #: The arrays that the latest `dump` has stored.
         self.arrays: list[Any] = []
-        self._pickler_class: type[_Pickler] = _SharingPickler
 
     def dump(self, state: Any, node: Node) -> bytes:
         stream, limit = io.BytesIO(), sys.getrecursionlimit()
         self.indices[id(node)] = -1
         sys.setrecursionlimit(max(limit, _RECURSION_LIMIT))
         try:
-            pickler = self._pickler_class(stream, self.indices)
+            pickler = _Pickler(stream, self.indices)
             pickler.dump(state)
             self.arrays = pickler.arrays
         finally:
@@ -86,25 +80,6 @@ class Storage:
             raise ProtocolError(
                 f"{name} cannot be stored, which rewinding needs ({error}): {_advice(error)}"
             ) from None
-
-
-class LegacyStorage(Storage):
-    """Copies the node and the constants that are data, too, as version 0.8.0 did.
-
-    This is the storage of `--legacy-copying`, which pickles the fields after every event.
-    """
-
-    def __init__(self, modules: Iterable[ModuleType]) -> None:
-        super().__init__(modules)
-        self._pickler_class = _CopyingPickler
-        for constant in self.constants:
-            kind = type(constant)
-            if kind not in (FunctionType, ModuleType) and kind.__module__ not in _FILE_MODULES:
-                self.indices.pop(id(constant), None)
-
-    def load(self, stored: bytes, node: Node) -> Any:
-        _REFERENCES[:] = self.constants
-        return pickle.loads(stored)
 
 
 def _advice(error: Exception) -> str:
@@ -153,30 +128,8 @@ class _Pickler(pickle.Pickler):
             self.arrays.append(value)
         return NotImplemented
 
-
-class _SharingPickler(_Pickler):
     def persistent_id(self, value: Any) -> int | None:
         return self.indices.get(id(value))
-
-
-class _CopyingPickler(_Pickler):
-    """Runs after every event, so it avoids `persistent_id`, which is called even for numbers."""
-
-    def reducer_override(self, value: Any) -> Any:
-        if isinstance(value, Node):
-            warn(
-                "with '--legacy-copying', a field or a timer that refers to the node holds a copy "
-                "of it, whose messages are lost and whose clock stands still"
-            )
-            return NotImplemented
-        if type(value) is Context:
-            place = (value.handlers, value.id, value.node_count)
-            return Context, place, {name: getattr(value, name) for name in _COPIED_CONTEXT}
-        if is_module_function(value):
-            # A copy of the function has its own copy of the generator.
-            return getattr, (LOADING_GENERATOR, value.__name__)
-        index = self.indices.get(id(value))
-        return super().reducer_override(value) if index is None else (_reference, (index,))
 
 
 class _Unpickler(pickle.Unpickler):
@@ -196,10 +149,6 @@ def _marshalled(code: CodeType) -> bytes:
 
 def _function(code: bytes, module: str, cells: tuple[CellType, ...] | None) -> FunctionType:
     return FunctionType(marshal.loads(code), vars(importlib.import_module(module)), closure=cells)
-
-
-def _reference(index: int) -> Any:
-    return _REFERENCES[index]
 
 
 def _cell() -> CellType:

@@ -24,7 +24,7 @@ from ._errors import ProtocolError
 from ._message import received
 from ._node import Node
 from ._random import SplitMix64
-from ._storage import LegacyStorage, Storage
+from ._storage import Storage
 
 __all__ = ["Driver", "Sent"]
 
@@ -73,7 +73,6 @@ class Driver(Generic[_Protocol]):
         settings: Mapping[str, bool | float | str] | None = None,
         seed: int = 0,
         value_size: int = 0,
-        legacy_copying: bool = False,
     ) -> None:
         """Starts a node at the time 0. `settings` apply to this node only."""
         self._protocol = _configured(protocol, settings or {})
@@ -84,8 +83,7 @@ class Driver(Generic[_Protocol]):
                 raise ValueError(f"a cluster of {node_count} has no node {number}: set node_count=")
         self._value_size, self.disconnected = value_size, set()
         names = dict.fromkeys(kind.__module__ for kind in protocol.__mro__ if kind is not object)
-        storage_class = LegacyStorage if legacy_copying else Storage
-        self._storage = storage_class(sys.modules[name] for name in names if name in sys.modules)
+        self._storage = Storage(sys.modules[name] for name in names if name in sys.modules)
         self._seeds = SplitMix64(seed)
         self._microseconds = 0
         self._ranks = itertools.count()
@@ -98,7 +96,7 @@ class Driver(Generic[_Protocol]):
         context = Context(self._handlers, self._id, self._node_count)
         self._live = _events.LiveNode(self._protocol, context, self._storage)
         self.node, self.records = cast(_Protocol, self._live.node), {}
-        # Creating a node takes a seed, so that each seed keeps the results of version 0.8.0.
+        # Creating a node takes a seed. Users' tests pin the results of their seeds.
         self._seeds.getrandbits(64)
         return self._handle(self._live.start)
 
@@ -123,7 +121,6 @@ class Driver(Generic[_Protocol]):
         # A peer sends it, so the checks of `send` apply.
         peer = _Peer(self._handlers, sender, self._node_count)
         peer.value_limit = _VALUE_LIMIT
-        peer.is_legacy = self._live.context.is_legacy
         peer.send(peer.peer(sender, "receive()"), verb, values, about, numbers, data)
         _, _, values, about, numbers, text = peer.sends[0]
         message = received(sender, list(values), list(about), list(numbers), text)

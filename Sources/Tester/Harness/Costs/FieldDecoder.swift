@@ -42,7 +42,7 @@ struct FieldDecoder: Sendable {
 
     /// Returns the event with the decoded values, and a `learned` event for each value that is new
     /// to a node. `text` is the JSON body of the event's message.
-    private mutating func decode(_ event: RunEvent, text: [UInt8]) -> [RunEvent] {
+    private mutating func decode(_ event: TraceEvent, text: [UInt8]) -> [TraceEvent] {
         switch event {
         case .sent(let logged):
             let message = logged.carrying(values(in: text))
@@ -109,11 +109,11 @@ struct FieldDecoder: Sendable {
     /// is nil if no message has brought the values.
     private mutating func learn(
         _ values: [ValueID], at node: NodeID, from source: NodeID?
-    ) -> [RunEvent] {
+    ) -> [TraceEvent] {
         let isService = node.index >= holdings.count
         if isService { return [] }
 
-        var events: [RunEvent] = []
+        var events: [TraceEvent] = []
         for value in values {
             let isNew = holdings[node.index].insert(value)
             if isNew { events.append(.learned(node, value, from: source)) }

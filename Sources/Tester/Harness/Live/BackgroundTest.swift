@@ -54,13 +54,13 @@ package final class BackgroundTest: Sendable {
         let limit: Instant
         /// The time for which the run continues after the final event.
         let rest: TimeSpan
-        let isEnd: @Sendable (RunEvent) -> Bool
+        let isEnd: @Sendable (TraceEvent) -> Bool
 
         /// Creates a step that ends `rest` after an event for which `isEnd` returns true, or at
         /// `limit` if that is earlier.
         package init(
             until limit: Instant, rest: TimeSpan = .zero,
-            isEnd: @escaping @Sendable (RunEvent) -> Bool = { _ in false }
+            isEnd: @escaping @Sendable (TraceEvent) -> Bool = { _ in false }
         ) {
             self.limit = limit
             self.rest = rest
@@ -89,7 +89,7 @@ package final class BackgroundTest: Sendable {
         ///
         /// A step has up to two phases: it runs until its event, and then for its `rest`. The
         /// second phase is a step of its own, which has only a time limit.
-        func following(_ events: [RunEvent], at now: Instant) -> Pace {
+        func following(_ events: [TraceEvent], at now: Instant) -> Pace {
             guard case .step(let step, let isReached) = self else { return self }
 
             if !isReached, events.contains(where: step.isEnd) {
@@ -108,7 +108,7 @@ package final class BackgroundTest: Sendable {
     /// `takeUpdates` tells the caller, and replaces that flag by an ordinary pause.
     private struct Mailbox: Sendable {
         var isWanted = true
-        var commands: [LiveCommand] = []
+        var commands: [ClusterCommand] = []
         /// Initially real time.
         var pace = Pace.speed(1_000)
         /// The caller's latest setting. Only a change from false to true arms the breakpoint.
@@ -204,7 +204,7 @@ package final class BackgroundTest: Sendable {
         work.wait()
     }
 
-    package func apply(_ command: LiveCommand) {
+    package func apply(_ command: ClusterCommand) {
         shared.mailbox.withLock { $0.commands.append(command) }
     }
 

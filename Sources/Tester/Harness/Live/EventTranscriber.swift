@@ -60,7 +60,8 @@ package struct EventTranscriber: Sendable {
 
     /// Returns a summary of an event's message, such as `write "n" 3` or `error 20`; nil for
     /// workloads such as broadcast, whose messages are shown as the values that they carry.
-    private func summary(of event: RunEvent, text: [UInt8]?, _ message: ClientMessage?) -> String? {
+    private func summary(of event: TraceEvent, text: [UInt8]?, _ message: ClientMessage?) -> String?
+    {
         if workload.spreadsValues { return nil }
 
         switch (event, message) {

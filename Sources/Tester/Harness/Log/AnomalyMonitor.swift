@@ -124,7 +124,7 @@ final class AnomalyMonitor: Sendable {
     }
 }
 
-extension RunEvent {
+extension TraceEvent {
     /// True for the requests of clients and their outcomes, and for a new phase of the run.
     fileprivate var isClientEvent: Bool {
         switch self {

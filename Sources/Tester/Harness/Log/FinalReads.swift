@@ -13,7 +13,7 @@ struct FinalReads: Sendable {
     /// Keeps the values in the reply if `event` completes a read. Pass only events of the recovery
     /// period, which begins once all earlier requests have ended.
     mutating func record(
-        _ event: RunEvent, _ message: ClientMessage?, of workload: any MaelstromWorkload
+        _ event: TraceEvent, _ message: ClientMessage?, of workload: any MaelstromWorkload
     ) {
         guard case .completed(let operation) = event, operation.action == .read,
             let reply = message?.reply

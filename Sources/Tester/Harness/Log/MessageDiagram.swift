@@ -63,7 +63,7 @@ struct MessageDiagram {
 
 extension MessageBody {
     /// Creates the body of the message that `event` sends; nil if it sends none.
-    init?(_ event: RunEvent, text: [UInt8]?, _ message: ClientMessage?) {
+    init?(_ event: TraceEvent, text: [UInt8]?, _ message: ClientMessage?) {
         if case .sent = event {
             guard let text else { return nil }
             self.init(text)

@@ -50,7 +50,8 @@ extension TestPlan {
     }
 
     /// Throws a `ValidationError` if the header is wrong.
-    init(_ header: JSONValue) throws {
+    init(_ storedHeader: JSONValue) throws {
+        let header = Migration.file(storedHeader)
         guard let workload = header.value(at: "workload")?.string.flatMap(Workloads.named) else {
             throw ValidationError("its workload is not one of \(Workloads.names)")
         }

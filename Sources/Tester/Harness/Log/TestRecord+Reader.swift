@@ -57,7 +57,7 @@ extension TestRecord {
         /// Returns the text of a message between nodes; nil for other events.
         ///
         ///     {…,"event":"sent",…,"body":{"type":"gossip","messages":[0]}}
-        private func text(of event: RunEvent, in line: JSONValue) -> [UInt8]? {
+        private func text(of event: TraceEvent, in line: JSONValue) -> [UInt8]? {
             guard case .sent = event else { return nil }
             return line.value(at: "body")?.object?.bytes
         }
@@ -67,7 +67,7 @@ extension TestRecord {
         ///     {…,"event":"invoked",…,"client":0,"body":{"type":"read"}}
         ///     {…,"event":"completed",…,"body":{…,"messages":{"added":[4],"removed":[]}}}
         private mutating func clientMessage(
-            of event: RunEvent, in line: JSONValue
+            of event: TraceEvent, in line: JSONValue
         ) -> ClientMessage? {
             guard case .object(let body) = line.value(at: "body") else { return nil }
 

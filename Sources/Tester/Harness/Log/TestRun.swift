@@ -236,7 +236,7 @@ package final class TestRun {
     }
 
     private func loggedBody(
-        of event: RunEvent, text: [UInt8]?, _ message: ClientMessage?
+        of event: TraceEvent, text: [UInt8]?, _ message: ClientMessage?
     ) -> [UInt8]? {
         switch (event, message) {
         case (.delivered, _):

@@ -39,7 +39,7 @@ extension TestOptions {
         plan.options = try history.workloadOptions(challenge)
 
         // The plan records the format of the topology's file only if the user has chosen it.
-        if topologyFormat != nil { plan.topologyFormat = scenario.overlay.metadata.format }
+        if topologyFormat != nil { plan.topologyFormat = scenario.topology.metadata.format }
 
         // The way in which the nodes are treated and judged.
         plan.availability = try requiredAvailability(challenge)

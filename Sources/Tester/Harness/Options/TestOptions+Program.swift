@@ -9,8 +9,8 @@ import Text
 /// `--bin` must name one executable file. If it names something else, such as source code or a
 /// whole command, the error says what to type instead.
 ///
-/// For `--protocol flood`, each node runs `maelstrom-broadcast --protocol flood`. `--set`,
-/// `--fanout` and `--legacy-copying` are passed on to that node.
+/// For `--protocol flood`, each node runs `maelstrom-broadcast --protocol flood`. `--set` and
+/// `--fanout` are passed on to that node.
 extension TestOptions {
     /// Throws a `ValidationError` if there is no program that can be run.
     func programPath() throws -> String {
@@ -152,7 +152,6 @@ extension TestOptions {
         var words: [String] = []
         for assignment in set { words += ["--set", assignment] }
         if let fanout { words += ["--fanout", fanout] }
-        if legacyCopying { words.append("--legacy-copying") }
         return words
     }
 

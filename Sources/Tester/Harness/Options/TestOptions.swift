@@ -48,9 +48,6 @@ package struct TestOptions: ParsableArguments {
     @Option(text: "n", "The fan-out of that protocol.")
     var fanout: String?
 
-    @Flag(help: ArgumentHelp("Run that file as version 0.8.0 did.", visibility: .hidden))
-    var legacyCopying = false
-
     @Option(
         text: "command",
         "A shell command that builds the program first, such as 'go build -o node .'.")
@@ -83,11 +80,11 @@ package struct TestOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             "The topology that broadcast nodes receive: "
-                + Overlay.all.map(\.name).joined(separator: ", ")
+                + ClusterTopology.all.map(\.name).joined(separator: ", ")
                 + ", a generator such as random-regular:4, or a file with a graph, which sets the "
                 + "number of nodes. Maelstrom's tree is tree2. (default: grid)",
             valueName: "name|file"),
-        completion: .list(Overlay.choices),
+        completion: .list(ClusterTopology.choices),
         transform: Setting.parser(of: "topology"))
     var topology: GivenSetting?
 

@@ -10,7 +10,7 @@ extension ProcessRun {
     func diagnosis(of findings: Findings, until end: Instant) -> Diagnosis {
         let neighbors =
             plan.workload.hasTopology
-            ? plan.scenario.overlay.neighbors(nodeCount: plan.nodeNames.count) : nil
+            ? plan.scenario.topology.neighbors(nodeCount: plan.nodeNames.count) : nil
 
         var log = trafficLog
         log.end(

@@ -225,7 +225,7 @@ package final class ProcessRun {
 
     /// Carries out a user's command, such as one that restarts a node or changes the topology. It
     /// is ignored before the first operation and after the end.
-    package func apply(_ command: LiveCommand) {
+    package func apply(_ command: ClusterCommand) {
         guard state == .running else { return }
         deliverDueMessages()
 
@@ -238,7 +238,7 @@ package final class ProcessRun {
         simulation?.apply(command)
 
         // The nodes learn of a new topology only by another `topology` request.
-        if case .change(let change) = command, let newTopology = change.overlay {
+        if case .change(let change) = command, let newTopology = change.topology {
             _ = sendTopology(in: newTopology.seeded(plan.scenario.seed))
         }
         deliverDueMessages()
@@ -269,7 +269,7 @@ package final class ProcessRun {
         if !areNodesInitialized {
             areNodesInitialized = true
             clock.beginSetupStep(timeout: Self.topologyTimeout)
-            let awaitsReplies = sendTopology(in: plan.scenario.overlay)
+            let awaitsReplies = sendTopology(in: plan.scenario.topology)
             if awaitsReplies { return }
         }
 
@@ -290,9 +290,9 @@ package final class ProcessRun {
     }
 
     /// Sends each node its neighbours. Returns false if the workload has no `topology` request.
-    private func sendTopology(in overlay: Overlay) -> Bool {
+    private func sendTopology(in topology: ClusterTopology) -> Bool {
         let names = plan.nodeNames
-        let neighborIDs = overlay.neighbors(nodeCount: names.count)
+        let neighborIDs = topology.neighbors(nodeCount: names.count)
         let neighborNames = neighborIDs.map { ids in ids.map { names[$0.index] } }
         guard let request = plan.workload.setupRequest(neighbors: Array(zip(names, neighborNames)))
         else { return false }

@@ -79,7 +79,7 @@ extension TestPlan {
                 words += value.arguments(of: name)
             }
         }
-        let hasOwnGraph = scenario.overlay.givenGraph != nil
+        let hasOwnGraph = scenario.topology.givenGraph != nil
         if let topologyFormat, hasOwnGraph {
             words += ["--topology-format", topologyFormat]
         }

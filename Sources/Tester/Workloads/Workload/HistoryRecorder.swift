@@ -38,7 +38,7 @@ struct HistoryRecorder: Sendable {
     /// Returns the operations that an event begins or ends. `message` is the request or the reply
     /// that belongs to the event, if there is one.
     mutating func record(
-        _ event: RunEvent, at instant: Instant, _ message: ClientMessage?
+        _ event: TraceEvent, at instant: Instant, _ message: ClientMessage?
     ) -> [HistoryOperation] {
         switch event {
         case .invoked(let operation):

@@ -49,7 +49,7 @@ package struct Judge: Sendable {
     /// Adds an event with the message that belongs to it. Returns the operations that it begins or
     /// ends, and a remark if the reply shows a mistake.
     package mutating func record(
-        _ event: RunEvent, at instant: Instant, _ message: ClientMessage?
+        _ event: TraceEvent, at instant: Instant, _ message: ClientMessage?
     ) -> (operations: [HistoryOperation], remark: ReplyMistake?) {
         let operations = recorder.record(event, at: instant, message)
 
