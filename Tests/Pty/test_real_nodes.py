@@ -219,7 +219,6 @@ def test_the_shortest_run_that_fails_is_found_and_shown(watch):
     session = watch(*FAILING, program=MISTAKEN, mistake="alone")
     session.wait_for("S minimal run")
     session.press("S")
-    # The search has the lowest priority.
     session.wait_for("minimal run ── fails in 10 of 10 runs", limit=PATIENCE)
     session.wait_for("a client gives ")
     session.press("u")

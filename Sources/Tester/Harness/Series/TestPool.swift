@@ -61,13 +61,20 @@ package final class TestPool: Sendable {
 
     private let store: String
     private let mustPass: Bool
+    /// Has one slot per CPU, which a run holds until its nodes are ready; nil for no limit.
+    private let startSlots: DispatchSemaphore?
     private let shared = Mutex(SharedState())
 
     /// Creates a pool whose results go into the folder `store`. If `mustPass` is true, a run with
     /// correct replies still fails if it has another flaw (an `Objection`), such as a deadlock.
-    package init(storingIn store: String, mustPass: Bool = false) {
+    ///
+    /// The start of a program is CPU-bound even in real time, so dozens that start together may all
+    /// miss the deadline of `init`. With `staggersStarts`, only one run per CPU starts at a time.
+    /// That delays the nodes that run already, so it does not suit runs that measure latencies.
+    package init(storingIn store: String, mustPass: Bool = false, staggersStarts: Bool = false) {
         self.store = store
         self.mustPass = mustPass
+        startSlots = staggersStarts ? DispatchSemaphore(value: Self.processorCount) : nil
     }
 
     package var counts: (finished: Int, failed: Int) {
@@ -184,8 +191,8 @@ package final class TestPool: Sendable {
     /// Unless it was stopped, the reason becomes the pool's `obstacle`.
     private func finishedRun(of plan: TestPlan, while shouldContinue: () -> Bool) -> TestRun? {
         do {
-            let run = try TestRun(plan, storingIn: store)
-            repeat { _ = run.runTurn() } while shouldContinue() && run.state.isActive
+            guard let run = try startedRun(of: plan, while: shouldContinue) else { return nil }
+            while run.state.isActive && shouldContinue() { _ = run.runTurn() }
             _ = run.endAndWriteResults()
 
             if run.needsOptimizedTester {
@@ -209,6 +216,19 @@ package final class TestPool: Sendable {
             }
             return nil
         }
+    }
+
+    /// Runs `plan` until its nodes are ready, or the run ends or is stopped; nil if it was stopped
+    /// before it began.
+    private func startedRun(of plan: TestPlan, while shouldContinue: () -> Bool) throws -> TestRun?
+    {
+        startSlots?.wait()
+        defer { startSlots?.signal() }
+        guard shouldContinue() else { return nil }
+
+        let run = try TestRun(plan, storingIn: store)
+        repeat { _ = run.runTurn() } while run.state == .starting && shouldContinue()
+        return run
     }
 
     private func noteNeedForRealTime(in run: TestRun, of plan: TestPlan) {

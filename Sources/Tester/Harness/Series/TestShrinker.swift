@@ -106,7 +106,7 @@ package struct TestShrinker: Sendable {
         self.plan = plan
         self.failureKind = failureKind
         keepsTimeLimit = record.mayFailForLackOfTime
-        pool = TestPool(storingIn: store, mustPass: isValidWithDefect)
+        pool = TestPool(storingIn: store, mustPass: isValidWithDefect, staggersStarts: true)
     }
 
     /// Disturbs the schedule of all new runs to provoke race conditions, even if the recorded run
@@ -116,8 +116,8 @@ package struct TestShrinker: Sendable {
     /// Returns the minimal run; nil if no new run failed. If the search is stopped, returns the
     /// best run so far.
     ///
-    /// Throws if no new run failed and the recorded run proves nothing, because correct nodes would
-    /// fail it too.
+    /// Throws if it proves nothing that no new run failed: correct nodes would fail the recorded
+    /// run too, or the program never got ready.
     package func shrink(while shouldContinue: @escaping @Sendable () -> Bool) throws
         -> MinimalRun?
     {
@@ -145,8 +145,11 @@ package struct TestShrinker: Sendable {
 
         // 4. As a last resort, show the latest failed run of the search.
         if !outcomes.contains(where: failsAlike) {
-            guard let latestFailure else { return nil }
-            outcomes = [latestFailure]
+            if let latestFailure {
+                outcomes = [latestFailure]
+            } else if let run = outcomes.first, !outcomes.contains(where: \.hasStarted) {
+                throw Self.neverReady(in: run)
+            }
         }
         return try minimalRun(from: outcomes, wasCutShort: wasCutShort)
     }
@@ -157,11 +160,19 @@ package struct TestShrinker: Sendable {
         )
     }
 
+    private static func neverReady(in run: TestPool.Outcome) -> InputFailure {
+        InputFailure(
+            "the nodes did not get ready, so the failure could not be repeated. "
+                + "\(Launcher.lab.command(["report", run.path])) says why.")
+    }
+
     private func minimalRun(
         from outcomes: [TestPool.Outcome], wasCutShort: Bool
     ) throws -> MinimalRun? {
         let failed = outcomes.filter(failsAlike)
-        guard var run = try MinimalRun(failed, of: outcomes.count, recovery: plan.scenario.recovery)
+        // A run that never began says nothing about how often the failure occurs.
+        let count = outcomes.count { $0.hasStarted || failsAlike($0) }
+        guard var run = try MinimalRun(failed, of: count, recovery: plan.scenario.recovery)
         else { return nil }
 
         run.hypotheses = plan.allowedHypotheses.map { kinds in Set(kinds.map(\.rawValue)) }
