@@ -10,7 +10,9 @@ import fcntl
 import os
 import pathlib
 import re
+import shutil
 import signal
+import subprocess
 import sys
 import tempfile
 
@@ -32,6 +34,14 @@ if sys.platform == "darwin":
 STATE = tempfile.TemporaryDirectory(prefix="state-")
 os.environ["XDG_STATE_HOME"] = STATE.name
 atexit.register(STATE.cleanup)
+
+# A version manager such as pyenv puts a script in place of `python3`, which takes ten times as long
+# to start as Python. Tests start thousands of nodes, so they use the Python that it would select.
+if LAUNCHER := shutil.which("python3"):
+    PYTHON = subprocess.check_output(
+        [LAUNCHER, "-c", "import sys; print(sys.executable)"], text=True).strip()
+    if not os.path.samefile(LAUNCHER, PYTHON):
+        os.environ["PATH"] = os.pathsep.join([os.path.dirname(PYTHON), os.environ["PATH"]])
 
 # A shell in the background, and nohup, make their children ignore signals, and so would the
 # programs under test. A handler is not inherited.
