@@ -163,7 +163,7 @@ package struct TestShrinker: Sendable {
     private static func neverReady(in run: TestPool.Outcome) -> InputFailure {
         InputFailure(
             "the nodes did not get ready, so the failure could not be repeated. "
-                + "\(Launcher.lab.command(["report", run.path])) says why.")
+                + "To see why, run: \(Launcher.lab.command(["report", run.path]))")
     }
 
     private func minimalRun(
