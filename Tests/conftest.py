@@ -35,8 +35,8 @@ STATE = tempfile.TemporaryDirectory(prefix="state-")
 os.environ["XDG_STATE_HOME"] = STATE.name
 atexit.register(STATE.cleanup)
 
-# A version manager such as pyenv puts a script in place of `python3`, which takes ten times as long
-# to start as Python. Tests start thousands of nodes, so they use the Python that it would select.
+# A version manager such as pyenv puts a script in place of `python3`, which is much slower to start.
+# Tests start many nodes, so they use the Python that it would select.
 if LAUNCHER := shutil.which("python3"):
     PYTHON = subprocess.check_output(
         [LAUNCHER, "-c", "import sys; print(sys.executable)"], text=True).strip()

@@ -29,7 +29,7 @@ struct ShrinkCommand: ParsableCommand {
             gossip-lab shrink --nemesis partition
 
             Exit status: 0 with a minimal run, 1 if nothing fails, 2 when the options or the log are \
-            wrong, 70 when the program failed, 130 after Ctrl-C.
+            wrong or the nodes do not start, 70 when the program failed, 130 after Ctrl-C.
             """)
 
     /// The exit status 1, which here means that no run fails.

@@ -116,8 +116,8 @@ package struct TestShrinker: Sendable {
     /// Returns the minimal run; nil if no new run failed. If the search is stopped, returns the
     /// best run so far.
     ///
-    /// Throws if it proves nothing that no new run failed: correct nodes would fail the recorded
-    /// run too, or the program never got ready.
+    /// Throws instead of returning nil if correct nodes would fail the recorded run too, or if the
+    /// program never got ready.
     package func shrink(while shouldContinue: @escaping @Sendable () -> Bool) throws
         -> MinimalRun?
     {
