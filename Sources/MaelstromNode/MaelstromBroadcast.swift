@@ -87,7 +87,7 @@ struct MaelstromBroadcast: DocumentedCommand {
 
     func run() throws {
         let scenario = try nodeOptions.scenario()
-        for warning in nodeOptions.warnings(in: scenario) {
+        for warning in nodeOptions.ignoredOptionWarnings(in: scenario) {
             StandardError.writeLine("maelstrom-broadcast: \(warning)")
         }
         try Self.serve(scenario, with: nodeOptions)

@@ -39,6 +39,15 @@ extension NodeOptions {
             throw ValidationError(
                 "'\(option)' has no use in this node (\(scenario.protocolSummary)): leave it out.")
         }
+        if namesTopology, scenario.unusedTopologyRemark != nil {
+            throw ValidationError(
+                "the topology has no effect on \(scenario.protocolName), which chooses its own "
+                    + "peers, unlike a flood: leave one out.")
+        }
+
+        // The topology is left out, because its error would advise `--challenge`.
+        try givenWithPreset.removing(["topology"]).checkValuesAreClear(in: [scenario])
+        try given.checkGossipIntervalIsClear(in: [scenario])
         try checkRepairIsInTime(in: scenario)
     }
 
@@ -78,29 +87,12 @@ extension NodeOptions {
 
     // MARK: Warnings
 
-    /// Returns the warnings about options that may not do what was meant. The caller puts only the
-    /// program's name before each, so any "warning:" is part of the text itself.
-    func warnings(in scenario: Scenario) -> [String] {
-        var warnings = ignoredOptionWarnings(in: scenario)
-
-        // These are about times without a unit. The topology is left out, because its warning would
-        // advise `--challenge`.
-        warnings += givenWithPreset.removing(["topology"]).ambiguityWarnings(in: [scenario])
-
-        if namesTopology, scenario.unusedTopologyRemark != nil {
-            warnings.append(
-                "warning: the topology has no effect on \(scenario.protocolName), which chooses "
-                    + "its own peers, unlike a flood.")
-        }
-        return warnings
-    }
-
     /// The names of the settings for the parts of a test that Maelstrom provides.
     private static let simulatorSettings: [String] = Setting.all
         .filter { [.clients, .network, .faults].contains($0.group) || $0.name == "node-count" }
         .map(\.name)
 
-    private func ignoredOptionWarnings(in scenario: Scenario) -> [String] {
+    func ignoredOptionWarnings(in scenario: Scenario) -> [String] {
         var warnings = Self.simulatorSettings.filter(given.contains).map {
             "'--\($0)' has no effect here: Maelstrom plays the clients and the network"
         }

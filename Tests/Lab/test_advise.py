@@ -1,6 +1,9 @@
 """`gossip-lab advise`: the runs behind an answer, and ties between settings."""
 
-from laboratory import output
+import re
+
+import pytest
+from laboratory import output, run
 
 CLUSTER = (
     "--node-count 20 --latency 1 --rate 2 --time-limit 20 --runs 10 --batch-interval 200ms "
@@ -8,9 +11,27 @@ CLUSTER = (
     "--gossip-interval 2s").split()
 
 
-def test_an_answer_counts_the_runs_that_meet_the_goal_unless_all_do():
-    assert "meets the goal in 9 of 10 runs" in output("advise", *CLUSTER, "--goal", "max <= 700ms")
-    assert "of 10 runs" not in output("advise", *CLUSTER, "--goal", "max <= 1500ms")
+def test_an_answer_counts_the_runs_that_meet_the_goal():
+    missed = run("advise", *CLUSTER, "--goal", "max <= 700ms")
+    assert missed.returncode == 1 and "NONE" in missed.stdout
+    assert re.search(r"meets the goal in only \d+ of \d+ runs", missed.stdout)
+    assert "in 10 of 10 runs" in output("advise", *CLUSTER, "--goal", "max <= 1500ms")
+
+
+def test_an_answer_holds_with_other_seeds():
+    cluster = ["--node-count", "20", "--time-limit", "10", "--goal", "max <= 2s"]
+    text = output("advise", *cluster)
+    assert not text.startswith("Keep") and "not enough" in text
+    repeat = re.search(r"^repeat +gossip-lab run (.*) --seed 42$", text, re.MULTILINE)[1]
+    sweep = output("sweep", *repeat.split(), "--seed", "1000", *cluster[-2:], "--format", "text")
+    assert int(re.search(r" (\d+)/100 ", sweep)[1]) >= 90
+
+
+@pytest.mark.parametrize("default", [
+    "--protocol memberlist", "--dissemination memberlist", "--preset memberlist-lan", "memberlist"])
+def test_naming_the_default_protocol_changes_nothing(default):
+    question = ["--node-count", "6", "--rate", "10", "--goal", "p99 <= 2s", "--runs", "2"]
+    assert output("advise", *default.split(), *question) == output("advise", *question)
 
 
 def test_a_tie_goes_to_the_default():

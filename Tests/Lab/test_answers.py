@@ -174,7 +174,7 @@ def test_advise_takes_a_name():
     assert facts(f"{ADVISE} plumtree {SHORT}")["protocol"].startswith("plumtree")
 
 
-@pytest.mark.parametrize("line, warning", [
+@pytest.mark.parametrize("line, error", [
     ("run memberlist-lan --push-pull-interval 30", "means 30 ms, where 30 s is usual"),
     ("run swim --probe-interval 5 --node-count 3", "means 5 ms, where 1 s is usual"),
     ("run acked-flood --retry-interval 1 --rate 1", "means 1 ms, where 1 s is usual"),
@@ -187,10 +187,10 @@ def test_advise_takes_a_name():
     ("run memberlist-lan --push-pull-interval 30ms", None), ("run --batch-interval 50", None),
     ("run push --gossip-interval 100", None), ("run --latency 1 --recovery 0.1", None),
 ])
-def test_an_ambiguous_value_gets_a_warning(line, warning):
+def test_an_ambiguous_value_is_refused(line, error):
     ended = lab(f"{line} {SHORT}")
-    assert ended.returncode in (0, 1)
-    assert warning in ended.stderr if warning else ended.stderr == ""
+    assert ended.returncode in ((2,) if error else (0, 1))
+    assert error in ended.stderr if error else ended.stderr == ""
 
 
 @pytest.mark.parametrize("line, hint", [

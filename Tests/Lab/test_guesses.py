@@ -82,14 +82,17 @@ def test_a_failure_with_partitions_comes_with_its_command():
     ("epidemic --rate 5", "'--rate' has no effect"),
     ("--rate 7 --value-interval 700ms", "'--rate' has no effect"),
     ("--gossip-peers neighbors", "'--gossip-peers' has no effect"),
-    ("--no-probes", "'--no-probes' has no effect"),
+    ("--challenge 3b --latency-dist exponential", "the latency is 0"),
+    ("heap hub", "the topology has no effect"), ("ring rumor", "'--gossip-peers neighbors'"),
+    ("torus:3x3 rumor", "'--gossip-peers all'"), ("ethereum --d-out 7", "is at most 4 here"),
+    ("--nodes 5 --node-count 9", "are the same setting"),
+    ("gossipsub --fanout 3 --d 8", "are the same setting"),
     ("gossipsub --flood-publish-limit 1", "'--flood-publish-limit' has no effect"),
-    ("memberlist-lan --gossip-interval 100ms", "push/pull interval"),
+    ("memberlist-lan --gossip-interval 100ms", "'--batch-interval' for its GossipInterval, or '--push"),
     ("--value-interval 500", "500 seconds"),
 ])
-def test_an_option_without_its_effect_gets_a_warning(line, part):
-    ended = run("run", *line.split(), *SHORT)
-    assert ended.returncode in (0, 1) and part in ended.stderr
+def test_an_option_without_its_effect_is_refused(line, part):
+    assert part in refusal("run", *line.split(), *SHORT)
 
 
 @pytest.mark.parametrize("line", [
@@ -246,8 +249,9 @@ def test_a_folder_with_a_compressed_log_is_not_said_to_have_none(folder):
     ("cut n3|n7@1s heal n7|n3@2s", None),
     ("clog 1s 20%|*@1s heal 20%|*@2s", None),
 ])
-def test_a_heal_that_ends_nothing_is_named(commands, idle):
+def test_a_heal_that_ends_nothing_is_refused(commands, idle):
     ended = run("run", "--do", f"{commands} end@3s")
+    assert (ended.returncode == 2) == bool(idle)
     assert re.findall("'(.*?)' ends nothing", ended.stderr) == ([idle] if idle else [])
 
 
@@ -265,3 +269,4 @@ def test_a_heal_that_ends_nothing_is_named(commands, idle):
 def test_an_end_for_another_kind_of_fault_names_the_right_verb(commands, notes):
     ended = run("run", "--do", f"{commands} end@3s")
     assert re.findall("'(.*?)' at 2s ends nothing: .* use '(.*?)'", ended.stderr) == notes
+    assert (ended.returncode == 2) == bool(notes)

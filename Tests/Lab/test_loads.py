@@ -70,7 +70,6 @@ def test_a_race_with_unequal_schedules_is_refused(first, second):
 @pytest.mark.parametrize(("words", "warning"), [
     ("'grid --value-size 1kB' grid", "their loads are unequal"),
     ("grid heap --rest 1s", "a faster contender gets more values"),
-    ("'grid --rest 1s' 'heap --rest 1s' --rate 0", "'--rest' has no effect"),
 ])
 def test_a_race_warns_of_a_doubtful_load(words, warning):
     ended = run("race", *shlex.split(words), *SMALL_RACE)

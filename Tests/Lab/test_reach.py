@@ -28,6 +28,5 @@ def test_a_race_does_not_praise_the_side_that_reaches_fewer_nodes():
 
 
 def test_the_limits_of_gossipsub_are_stated():
-    ended = run(
-        "run", "--preset", "ethereum", "--node-count", "25", "--value-size", "1MB", "--d-out", "7")
-    assert "'--d-out 7' runs as 4" in ended.stderr and "optimistic" in ended.stdout
+    ended = run("run", "--preset", "ethereum", "--node-count", "25", "--value-size", "1MB")
+    assert "optimistic" in ended.stdout

@@ -125,10 +125,10 @@ def test_the_log_names_the_protocol_and_a_lack_of_repair(options, protocol, warn
 
 
 @pytest.mark.parametrize("options", ["default-node --topology heap", "direct ring", "push grid"])
-def test_a_topology_without_effect_gets_a_warning(options):
+def test_a_topology_without_effect_is_refused(options):
     ended = subprocess.run(
-        [NODE, *options.split()], input=b"", capture_output=True, timeout=PATIENCE, check=True)
-    assert b"warning: the topology has no effect" in ended.stderr
+        [NODE, *options.split()], input=b"", capture_output=True, timeout=PATIENCE, check=False)
+    assert ended.returncode == 2 and b"Error: the topology has no effect" in ended.stderr
 
 
 @pytest.mark.skipif(not os.path.exists("/dev/full"), reason="needs a device that is always full")

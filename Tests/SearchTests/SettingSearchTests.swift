@@ -41,7 +41,7 @@ struct SettingSearchTests {
                 let scenario = try GivenSettings(settings).scenario(base: flood)
                 let outcomes = RunPool(scenarios: (0..<4).map { scenario.seeded(42 + $0) })
                     .outcomes { _ in true }
-                if goal.limitRatio(in: outcomes) > 1 { continue }
+                if !GoalResult(of: [goal], in: outcomes).isMet { continue }
                 let costs = outcomes.compactMap { Metric.messagesPerOperation.value(in: $0) }
                 cheapest = min(cheapest, MeanEstimate(of: costs).mean ?? .infinity)
             }

@@ -1,8 +1,8 @@
 /// The distribution of the latency of a message between nodes, drawn for each message.
 ///
 /// As in Maelstrom, latencies are whole milliseconds: `uniform` is an integer in 0..<2*mean, and
-/// `exponential` is rounded down. The exception is a mean with a fraction of a millisecond, as from
-/// `LinkLatencies`. Its latencies are whole microseconds.
+/// `exponential` is rounded down. The exception is a mean with a fraction of a millisecond, such as
+/// 200 µs. Its latencies are whole microseconds.
 public struct LatencyModel: Hashable, Sendable {
     /// The form of the distribution, with the names of Maelstrom's `--latency-dist`.
     public enum Distribution: String, CaseIterable, Hashable, Sendable {
@@ -14,8 +14,8 @@ public struct LatencyModel: Hashable, Sendable {
         case exponential
     }
 
-    /// The whole milliseconds of the mean; 0 or more.
-    public var meanMilliseconds: Int
+    /// The whole milliseconds of the mean; 0 or more. Setting them drops any fraction.
+    public var meanMilliseconds: Int { didSet { extraMicroseconds = 0 } }
     /// The form of the distribution.
     public var distribution: Distribution
     /// The rest of the mean, below a millisecond.

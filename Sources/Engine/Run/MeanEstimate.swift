@@ -1,15 +1,13 @@
 /// An estimate from a sample, with its 95 % confidence interval. It summarizes a metric over
 /// several runs that differ only in their random seeds.
 ///
-/// Depending on the initializer, `mean` is the arithmetic mean, the median, or a share of
-/// successes.
+/// Depending on the initializer, `mean` is the arithmetic mean or a share of successes.
 package struct MeanEstimate: Hashable, Sendable {
     /// The size of the sample.
     package let count: Int
-    /// The estimate; nil if the sample is empty, or if its median is infinite.
+    /// The estimate; nil if the sample is empty.
     package let mean: Double?
-    /// The 95 % confidence interval; nil if `mean` is nil, or for the mean or median of a single
-    /// element.
+    /// The 95 % confidence interval; nil if `mean` is nil, or for the mean of a single element.
     package let interval: ClosedRange<Double>?
 
     /// Creates the mean of `sample` with Student's t confidence interval.
@@ -40,42 +38,6 @@ package struct MeanEstimate: Hashable, Sendable {
         interval = mean - margin...mean + margin
     }
 
-    /// Creates the median of `sample`, whose elements may be infinite, with a 95 % confidence
-    /// interval between two of its elements. Fewer than six elements cannot give that confidence,
-    /// and the interval is then their whole range.
-    ///
-    /// Unlike a mean, the median is hardly affected by a single run with an extreme result. Of two
-    /// middle elements, the higher is taken.
-    package init(medianOf sample: [Double]) {
-        count = sample.count
-        let sorted = sample.sorted()
-        guard count > 0, sorted[count / 2].isFinite else {
-            mean = nil
-            interval = nil
-            return
-        }
-        mean = sorted[count / 2]
-
-        let skipped = Self.countOutsideMedianInterval(sampleSize: count)
-        interval = count < 2 ? nil : sorted[skipped]...sorted[count - 1 - skipped]
-    }
-
-    /// Returns the number of elements at each end of a sorted sample that lie outside the 95 %
-    /// confidence interval of the median.
-    ///
-    /// If k elements are left out at the low end, the true median lies below the interval whenever
-    /// at most k elements are below it. The result is the highest k for which that chance is at
-    /// most 2.5 %, or 0 if there is none. For 10 elements, the chances for k = 0, 1 and 2 are
-    /// 0.1 %, 1.1 % and 5.5 %, so the result is 1.
-    private static func countOutsideMedianInterval(sampleSize: Int) -> Int {
-        // Each element is below the true median with probability 1/2, like the toss of a coin.
-        var tail = CoinTossTail(tossCount: sampleSize)
-        while tail.probability <= 0.025, tail.maxHeads < sampleSize / 2 { tail.allowOneMoreHead() }
-
-        // The loop has gone one step too far.
-        return max(0, tail.maxHeads - 1)
-    }
-
     /// Creates the share of `total` trials that succeeded, with Wilson's interval; `total` is 0 or
     /// more.
     ///
@@ -103,41 +65,4 @@ package struct MeanEstimate: Hashable, Sendable {
         let high = successCount == total ? 1 : min(1, middle + margin)
         interval = low...high
     }
-}
-
-/// The chance of at most `maxHeads` heads in `tossCount` tosses of a fair coin: the lower tail of a
-/// binomial distribution.
-private struct CoinTossTail {
-    private let tossCount: Int
-    private(set) var maxHeads = 0
-
-    // The chances of exactly, and of at most, `maxHeads` heads. They start at 2^-tossCount, which
-    // may be too small for a `Double`, so they count in units of 2^unitExponent.
-    private var exactly = 1.0
-    private var atMost = 1.0
-    private var unitExponent: Int
-
-    init(tossCount: Int) {
-        self.tossCount = tossCount
-        unitExponent = -tossCount
-    }
-
-    var probability: Double { atMost * pow2(unitExponent) }
-
-    mutating func allowOneMoreHead() {
-        maxHeads += 1
-        // From one binomial coefficient to the next: C(n, k) = C(n, k - 1) × (n - k + 1) / k.
-        exactly *= Double(tossCount - maxHeads + 1) / Double(maxHeads)
-        atMost += exactly
-
-        // Move the growth into the unit, so that the numbers cannot overflow.
-        let growth = atMost.exponent
-        exactly /= pow2(growth)
-        atMost /= pow2(growth)
-        unitExponent += growth
-    }
-}
-
-private func pow2(_ exponent: Int) -> Double {
-    Double(sign: .plus, exponent: exponent, significand: 1)
 }

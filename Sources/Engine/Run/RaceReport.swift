@@ -151,6 +151,7 @@ package struct RaceReport: Sendable {
     /// reach, and never wins in another metric, because it may have saved time and messages merely
     /// by leaving nodes out. In those other metrics, the significantly lower side is better.
     package func betterSide(in metric: Metric) -> Side? {
+        guard isModelReliable else { return nil }
         if metric == .reachedShare { return sideWithLowerReach?.other }
         guard let lower = comparison(by: metric).lower, lower != sideWithLowerReach else {
             return nil
@@ -167,6 +168,12 @@ package struct RaceReport: Sendable {
             cheaper: betterSide(in: decidingMetrics.cost),
             faster: betterSide(in: decidingMetrics.speed))
         verdict.areLatenciesKnown = latencies.difference.mean != nil
+        verdict.isModelReliable = isModelReliable
         return verdict
     }
+
+    /// The `Scenario.modelCaveat` of either side.
+    package var modelCaveat: String? { a.scenario.modelCaveat ?? b.scenario.modelCaveat }
+
+    private var isModelReliable: Bool { modelCaveat == nil }
 }

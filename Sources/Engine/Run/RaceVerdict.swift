@@ -10,6 +10,8 @@ package struct RaceVerdict: Hashable, Sendable {
     package let faster: RaceReport.Side?
     /// False if there is no latency to compare. Fewer messages alone do not win a race.
     package var areLatenciesKnown = true
+    /// False if the model is known to be wrong for a side. There is then no winner.
+    package var isModelReliable = true
 
     package init(
         complete: [RaceReport.Side], cheaper: RaceReport.Side?, faster: RaceReport.Side?
@@ -25,6 +27,8 @@ package struct RaceVerdict: Hashable, Sendable {
     /// 2. The latencies are unknown, or one side is cheaper and the other faster: nil.
     /// 3. The side that is cheaper, faster, or both; nil if there is none.
     package var winner: RaceReport.Side? {
+        guard isModelReliable else { return nil }
+
         let areBothComplete = complete.count == 2
         guard areBothComplete else { return complete.first }
         guard areLatenciesKnown else { return nil }

@@ -7,11 +7,17 @@ package enum GoalText {
     /// An explanation for the help. It leaves out the metrics that count the moves in a puzzle.
     package static let help = """
         A goal is a condition on a metric, as in a lesson. 'p99 <= 1s' means that 99 % of the \
-        values reach all nodes within a second. Others are 'msgs/op < 20 and residue <= 1%', \
+        values reach all nodes within a second. Goals are met if they hold in \
+        \(RunTally.requiredPercentage) % of the runs. Others are 'msgs/op < 20 and residue <= 1%', \
         'reached at 1.5 >= 20' and 'max <= 2 * median'. The metrics are \
         \(Metric.nameList(of: Metric.all.filter { $0.subject != .moves })); \
         docs/reference/metrics.md defines them.
         """
+
+    /// The note below a table that has the values of goals.
+    package static let ruleNote =
+        "goals must hold in \(RunTally.requiredPercentage) % of the runs; their figures leave out "
+        + "the worst \(100 - RunTally.requiredPercentage) %"
 
     /// Parses goals such as `msgs/op < 20 and residue <= 1%`. Throws a `ValidationError` that says
     /// what is expected.
@@ -100,7 +106,7 @@ package enum GoalText {
         case .rounds: "convergence within \(limit.compactText) rounds"
         case .residue: "a value reaches at least \(percentReached(residue: limit)) % of the nodes"
         case .detectionTime:
-            "95 % of the crashes are known to all within \(timeText(milliseconds: limit))"
+            "every crash is known to all within \(timeText(milliseconds: limit))"
         case .falseDeaths where limit == 0: "no live node is declared dead"
         case .falseDeaths: "at most \(limit.compactText) live nodes are declared dead in a run"
         default: nil
@@ -118,4 +124,12 @@ package enum GoalText {
         let percent = ((1 - residue) * 1e8).rounded() / 1e6
         return percent.compactText
     }
+}
+
+extension RunTally {
+    /// The counts in a sentence: `97 of 100 runs`.
+    package var text: String { "\(metCount) of \(runCount.withNoun("run"))" }
+
+    /// The counts in a table: `97/100`.
+    package var fraction: String { "\(metCount)/\(runCount)" }
 }

@@ -33,8 +33,8 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
     }
 
     package internal(set) var given = GivenSettings()
-    /// True for two built-in protocols, as in `--protocol flood --dissemination plumtree`.
-    private var hasTwoProtocols = false
+    /// The options that the command line has, without their values.
+    private var typedOptions: [String] = []
 
     package init() {}
 
@@ -59,19 +59,16 @@ package struct ScenarioOptions: ParsableArguments, CustomReflectable {
     package init(from decoder: any Decoder) throws {
         let values = try decoder.container(keyedBy: Label.self)
         let settings = try Setting.allOptions.flatMap { try Self.decode($0, from: values) }
-
-        // Either option for a built-in protocol gives a setting with the name `dissemination`.
-        let protocolCount = settings.count { $0.name == "dissemination" }
-        hasTwoProtocols = protocolCount > 1
+        typedOptions = settings.map(\.option)
 
         // The user has typed these options, so a protocol file among them may run its code.
         given = GivenSettings(settings).markedAsTyped(true)
     }
 
-    /// Refuses two built-in protocols. The argument parser calls this after `init(from:)`, whose
+    /// Refuses two names of one setting. The argument parser calls this after `init(from:)`, whose
     /// own errors it would report as internal ones.
     package func validate() throws {
-        if hasTwoProtocols { throw GivenSettings.twoProtocolsError }
+        try Setting.checkNamesDiffer(in: typedOptions)
     }
 
     /// Returns the values that the command line gives to `setting`; empty if it gives none. Each

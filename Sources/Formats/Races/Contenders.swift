@@ -23,10 +23,7 @@ package struct Contenders: Hashable, Sendable {
     /// For each contender, true if the command line gives it a topology: as its name, among its own
     /// options, or among the options for all.
     package let hasChosenTopology: [Bool]
-    /// A note that the commands in a contender's file, such as `kill n3` in a stored session, are
-    /// ignored; nil if there are none.
-    package let ignoredCommandsNote: String?
-    /// The warnings about options without an effect, ambiguous values and corrected runs.
+    /// The warnings about options that commands may give an effect, and about corrected runs.
     package let warnings: [String]
     /// The challenge that was named for all contenders, as with `--challenge 3b`; nil for none.
     package let challenge: BroadcastChallenge?
@@ -36,10 +33,10 @@ package struct Contenders: Hashable, Sendable {
     ///
     /// `commands` is the text of `--do`: commands such as `kill n3` for the clusters of all
     /// contenders; nil if there is none. Throws a `ValidationError` about the first mistake. A run
-    /// without an end is a mistake unless `allowsNoTimeLimit` is true.
+    /// without an end, or an option without an effect, is a mistake unless the race `isInteractive`.
     package init(
         _ arguments: [String], program: String, commands: String? = nil,
-        allowsNoTimeLimit: Bool = false
+        isInteractive: Bool = false
     ) throws {
         let arguments = try RaceArguments(arguments, program: program)
         let base = Scenario().base(forCommands: commands, given: arguments.commonSettings)
@@ -53,20 +50,30 @@ package struct Contenders: Hashable, Sendable {
             isTopologyForAll || $0.ownOptionNames.contains("--topology")
         }
         challenge = arguments.commonSettings.challenge
-        ignoredCommandsNote = Self.noteOnIgnoredCommands(of: contenders)
 
-        let hasCommands = commands != nil
-        let commonWarnings = arguments.commonSettings.warnings(
-            in: scenarios, hasCommands: hasCommands)
-        let ownWarnings = zip(contenders, scenarios).flatMap { contender, scenario in
-            contender.ownSettings.warnings(in: [scenario], hasCommands: hasCommands)
+        // The common options are checked in all scenarios, and a contender's own in its scenario.
+        var checks = [(settings: arguments.commonSettings, scenarios: scenarios)]
+        checks += zip(contenders, scenarios).map { ($0.ownSettings, [$1]) }
+        var idleWarnings: [String] = []
+        for (settings, scenarios) in checks {
+            try settings.checkValuesAreClear(in: scenarios)
+            if isInteractive {
+                idleWarnings += settings.idleOptionWarnings(in: scenarios)
+            } else if commands != nil {
+                idleWarnings += settings.idlePaceWarnings(in: scenarios)
+            } else {
+                try settings.checkEffects(in: scenarios)
+            }
         }
-        let changeWarnings = contenders.compactMap(\.changeWarning)
-        warnings = commonWarnings + Set(ownWarnings + changeWarnings).sorted()
+        for (contender, scenario) in zip(contenders, scenarios) {
+            let settings = arguments.commonSettings.adding(contender.ownSettings)
+            try settings.checkGossipIntervalIsClear(in: [scenario])
+        }
+        warnings = Set(idleWarnings + contenders.compactMap(\.changeWarning)).sorted()
 
         let words = arguments.contenders
         try Self.checkFairness(of: scenarios, called: words)
-        guard allowsNoTimeLimit || scenarios[0].plannedDuration != nil else {
+        guard isInteractive || scenarios[0].plannedDuration != nil else {
             throw ValidationError(
                 "'\(words[0])' has no time limit, since the dashboard needs none: give one for "
                     + "both, outside of quotes, such as '--time-limit 20'.")
@@ -142,18 +149,6 @@ package struct Contenders: Hashable, Sendable {
             return try settings.session(commandText: commands, in: scenario)
                 .scenarioWithCommandsAsScript()
         }
-    }
-
-    /// Returns a note such as "a race uses only scenarios, without the 3 commands in 'a.json'"; nil
-    /// if no contender has commands.
-    private static func noteOnIgnoredCommands(of contenders: [ParsedContender]) -> String? {
-        let omissions = contenders.filter { $0.commandCount > 0 }.map { contender in
-            let commands =
-                contender.commandCount == 1 ? "command" : "\(contender.commandCount) commands"
-            return "the \(commands) in '\(contender.word)'"
-        }
-        guard !omissions.isEmpty else { return nil }
-        return "a race uses only scenarios, without " + omissions.joined(separator: " and ")
     }
 
     // MARK: Fairness

@@ -20,9 +20,6 @@ struct ParsedContender {
     /// The settings, with their values, that the word gives in quotes or as a topology's name.
     /// Empty for any other word.
     private(set) var ownSettings = GivenSettings()
-    /// The number of commands, such as `kill n3`, in a file with a stored session; otherwise 0. A
-    /// race ignores them.
-    private(set) var commandCount = 0
     /// The notice if the file has a run of another release, which may differ today; otherwise nil.
     private(set) var changeWarning: String?
 
@@ -81,7 +78,7 @@ struct ParsedContender {
             if isNamed { ownSettings = try GivenSettings(arguments: ["--topology", word]) }
         case .scenarioFile:
             let json = try Self.json(inFileAt: word)
-            commandCount = json.list(at: "commands").count
+            try Self.checkHasNoCommands(json)
             scenario = try Self.scenario(in: json, common: common)
 
             // A race needs only the scenario, so a session that cannot be read is no error.
@@ -90,8 +87,9 @@ struct ParsedContender {
         }
     }
 
-    /// Throws if a contender's own options include `--seed`.
+    /// Throws if a contender's own options include `--seed`, or two names of one setting.
     private static func settings(inQuotes words: [String]) throws -> GivenSettings {
+        try Setting.checkNamesDiffer(in: words)
         let settings = try ScenarioOptions.parse(reading: words).given
         guard !settings.contains("seed") else {
             throw ValidationError(
@@ -107,6 +105,21 @@ struct ParsedContender {
             return try JSONValue(scenarioFileAt: path)
         } catch let failure as SystemFailure {
             throw notAContenderError(for: path, readFailure: failure)
+        }
+    }
+
+    /// Refuses a session whose commands have changed its cluster, because a race would run only the
+    /// scenario with which it began. Its broadcasts give way to the operations of the race.
+    private static func checkHasNoCommands(_ json: JSONValue) throws {
+        for entry in json.list(at: "commands") {
+            guard case .string(let command)? = entry.value(at: "do"),
+                !command.hasPrefix("broadcast")
+            else {
+                continue
+            }
+            throw ValidationError(
+                "a race would leave out the session's commands, such as '\(command.prefix(60))': "
+                    + "give the settings that you want to compare as options in quotes.")
         }
     }
 

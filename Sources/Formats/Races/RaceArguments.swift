@@ -49,6 +49,7 @@ struct RaceArguments {
             common.removeAll { states.contains($0.name) }
         }
 
+        try Setting.checkNamesDiffer(in: common.map(\.name))
         commonSettings = try ScenarioOptions.parse(reading: common.flatMap(\.words)).given
         guard (2...Contenders.maxCount).contains(contenders.count) else {
             throw Self.wrongCountError(for: contenders, program: program)

@@ -23,7 +23,7 @@ extension NetworkModel {
     /// The mean latency with its source: `100 ms`, or `1 to 160 ms one way by clouds.map`.
     package var latencyPhrase: String {
         if let linkLatencies { return linkLatencies.phrase }
-        guard let latencyMap else { return "\(latency.meanMilliseconds) ms" }
+        guard let latencyMap else { return "\(latency.mean.inMilliseconds.compactText) ms" }
 
         let name = latencyMap.name
         let source = latencyMap.isRoundTrip ? "(half of a round trip in \(name))" : "by \(name)"

@@ -25,7 +25,8 @@ extension RunReport {
             "valid?": isPartial ? "unknown" : .bool(isValid),
         ]
         var report = JSONValue.report(
-            by: Provenance.current.jsonMembers, results, isPartial: isPartial)
+            by: Provenance.current.jsonMembers, results, isPartial: isPartial
+        ).withCaution(scenario.modelCaveat)
 
         if endsEarly {
             let earlyEnd: JSONValue = ["stopped-count": JSONValue(stoppedValueCount)]
@@ -93,6 +94,11 @@ extension JSONValue {
         for member in results.members { report.append(member.key, member.value) }
         if isPartial { report.append("partial", .bool(true)) }
         return .object(report)
+    }
+
+    /// Returns the report with the member `caution`; unchanged if `caveat` is nil.
+    package func withCaution(_ caveat: String?) -> JSONValue {
+        appendingMember("caution", caveat.map(JSONValue.string))
     }
 
     /// Returns the object with a member appended; unchanged if `value` is nil.

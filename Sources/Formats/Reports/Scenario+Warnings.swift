@@ -11,15 +11,16 @@ extension Scenario {
 
     package var warnings: [String] { topologyWarnings + settingWarnings }
 
+    /// The warning if the protocol adjusts a setting: `'--d-out 5' is at most 3 here: …`.
+    var adjustedSettingWarning: String? {
+        broadcastProtocol.traits.wording.adjustedSettingWarning?(broadcastProtocol.rule)
+    }
+
     /// The warnings about settings that do not take effect as given.
     package var settingWarnings: [String] {
         var warnings: [String] = []
 
-        // A protocol may adjust a setting: `'--d-out 5' runs as 3: …`.
-        let wording = broadcastProtocol.traits.wording
-        if let adjustment = wording.adjustedSettingWarning?(broadcastProtocol.rule) {
-            warnings.append(adjustment)
-        }
+        if let adjustedSettingWarning { warnings.append(adjustedSettingWarning) }
 
         // The `isolationNote` advises `partition n0-n9` for the cut `n0-n9|*`. It is left out for a
         // cut such as `20%|*`; `partition` takes no percentage.

@@ -2,7 +2,7 @@ import Engine
 
 /// Notes on commands that may not do what was meant, such as a `resume` of a node that was killed.
 ///
-/// The notes are not errors, because command lines that people have saved must still run.
+/// `--do` refuses an `idleEndNote`. A stored run or a lesson only gets the note, and still opens.
 extension Script {
     /// Returns the notes for a run of `scenario`, at most one on each of these:
     ///
@@ -46,7 +46,7 @@ extension Script {
     /// none. For `kill n3@1s resume n3@2s`, the note is:
     ///
     ///     'resume' at 2s ends nothing: after a kill, use 'restart'
-    private func idleEndNote(in scenario: Scenario) -> String? {
+    func idleEndNote(in scenario: Scenario) -> String? {
         var openFaults: [Fault] = []
         // A command may be meant for a scheduled or random fault, unless it names links.
         var hasOtherFaults = scenario.hasFaults

@@ -57,11 +57,12 @@ package struct SessionOptions: ParsableArguments {
         return options
     }
 
-    /// Returns the warnings about `options`. Normally they include options that have no effect.
-    /// With `--scenario` or `--do`, few of those are reported, because a later command
-    /// may give an option its effect.
-    package func warnings(about options: ScenarioOptions, in scenario: Scenario) -> [String] {
-        options.given.warnings(in: [scenario], hasCommands: areGiven)
+    /// Throws a `ValidationError` if one of the `options` that have given `scenario` is ambiguous.
+    package func checkAreClear(_ options: ScenarioOptions, in scenario: Scenario) throws {
+        // A line that names its version was printed, not typed.
+        if commands.contains(where: { $0.contains(SessionLine.versionPrefix) }) { return }
+        try options.given.checkValuesAreClear(in: [scenario])
+        try options.given.checkGossipIntervalIsClear(in: [scenario])
     }
 
     /// Returns the session to run in place of `session` if its replay differs from the saved run.
@@ -145,7 +146,12 @@ extension GivenSettings {
 
             // A correction may have renumbered the messages of a line that names another release.
             let isOfOtherRelease = session.replayWarning != nil
-            if checksMessages, !isOfOtherRelease { try session.checkMessageCommands() }
+            guard checksMessages, !isOfOtherRelease else { return session }
+
+            try session.checkMessageCommands()
+            if let note = session.scriptAsTyped?.idleEndNote(in: session.scenario) {
+                throw ValidationError(note)
+            }
             return session
         } catch {
             throw ValidationError("'--do': \(error)")

@@ -7,8 +7,8 @@ package import Engine
 /// `scenario(base:knowsNodeCount:skipsInactive:)` combines them into a `Scenario`, in the order of
 /// the table `Setting.all`, whatever their order on the command line.
 ///
-/// The longer steps are in `+ProtocolFile`, `+Faults` and `+Checks`. `+Warnings` finds the options
-/// that are accepted, but may not do what was meant.
+/// The longer steps are in `+ProtocolFile`, `+Faults` and `+Checks`. `+Ambiguities` and `+Effects`
+/// refuse typed options that may not do what was meant.
 package struct GivenSettings: Sendable {
     /// The settings by their names, except for those that may be repeated.
     private(set) var settingsByName: [String: GivenSetting] = [:]

@@ -11,9 +11,9 @@ extension Setting {
             "The mean latency between nodes, in milliseconds. (default: 100)",
             .milliseconds, placeholder: "ms", example: "100, milliseconds",
             steps: ["0", "1", "5", "10", "20", "50", "100", "200", "500", "1000"],
-            get: { $0.network.latencyMap == nil ? $0.network.latency.meanMilliseconds : nil },
-            set: { scenario, milliseconds in
-                scenario.network.latency.meanMilliseconds = milliseconds
+            get: { $0.network.latencyMap == nil ? $0.network.latency.mean : nil },
+            set: { scenario, mean in
+                scenario.network.latency.mean = mean
                 scenario.network.removePerLinkLatencies()
             },
             ifAbsent: Inactivity(reason: "the run has a latency map", advice: nil)),

@@ -56,13 +56,6 @@ extension SettingFormat where Value == Int {
             },
             value: { .integer(UInt64($0)) }, placeholder: "bytes", unit: .bytes)
     }
-
-    /// A latency that is written as a number of milliseconds, such as `100`, or as `0.3s`.
-    static var milliseconds: SettingFormat {
-        SettingFormat(
-            parse: { try OptionText.milliseconds($0[...]) }, value: { .integer(UInt64($0)) },
-            unit: .milliseconds)
-    }
 }
 
 extension SettingFormat where Value == Double {
@@ -92,6 +85,16 @@ extension SettingFormat where Value == TimeSpan {
         SettingFormat(
             parse: { try OptionText.duration($0, in: .seconds, from: .milliseconds(1)) },
             value: { .number($0.inSeconds) }, placeholder: "seconds", unit: .milliseconds)
+    }
+
+    /// A latency that is written as a number of milliseconds, such as `100` or `0.2`, or as `0.3s`.
+    static var milliseconds: SettingFormat {
+        SettingFormat(
+            parse: { try OptionText.latency($0[...]) },
+            value: { latency in
+                let (whole, rest) = latency.microseconds.quotientAndRemainder(dividingBy: 1_000)
+                return rest == 0 ? .integer(UInt64(whole)) : .number(latency.inMilliseconds)
+            }, unit: .milliseconds)
     }
 
     /// Returns the format of times that are written with a unit, such as `50ms`, and are

@@ -60,21 +60,26 @@ package enum OptionText {
         return duration
     }
 
-    /// Parses a latency, such as `100`, `45.3` or `0.3s`, and rounds it to milliseconds.
-    static func milliseconds(_ text: Substring) throws -> Int {
-        let maxMilliseconds = 1_000_000
-        // Most latencies are whole numbers, and a table of latencies may have a million of them.
-        if let whole = Int(digits: text), whole <= maxMilliseconds { return whole }
+    private static let maxLatencyMilliseconds = 1_000_000
 
+    /// Parses a latency, such as `100`, `45.3` or `0.3s`.
+    static func latency(_ text: Substring) throws -> TimeSpan {
         // Only `spreadsheetSpan` reads `1.2E+02`, and only `timeSpan` reads `1m30s`.
         guard let latency = spreadsheetSpan(text) ?? timeSpan(text, in: .milliseconds),
-            latency <= .milliseconds(Int64(maxMilliseconds))
+            latency <= .milliseconds(Int64(maxLatencyMilliseconds))
         else {
             throw ValidationError(
                 "it must be a number of milliseconds from 0 to 1000000, such as 100, or have a "
                     + "unit, such as 100ms")
         }
-        return Int((latency.microseconds + 500) / 1_000)
+        return latency
+    }
+
+    /// Parses a `latency`, and rounds it to milliseconds.
+    static func milliseconds(_ text: Substring) throws -> Int {
+        // Most latencies are whole numbers, and a table of latencies may have a million of them.
+        if let whole = Int(digits: text), whole <= maxLatencyMilliseconds { return whole }
+        return Int((try latency(text).microseconds + 500) / 1_000)
     }
 
     /// Parses a time that a spreadsheet may have computed, such as `45.3333333333ms` or `1.2E+02`,

@@ -28,8 +28,6 @@ struct AdviceQuestion {
     let search: SettingSearch
     /// The scenario of each of the `conditions`, before the search changes any setting.
     let conditionScenarios: [Scenario]
-    /// The warnings about values that were probably meant differently.
-    let warnings: [String]
     let isRateAssumed: Bool
     /// The settings of memberlist for which the user has given a single value.
     let givenValues: MemberlistProgram.SettingValues
@@ -47,14 +45,13 @@ struct AdviceQuestion {
     /// The cluster that the user's options change, unless they choose a protocol.
     static let defaultScenario = NamedScenario.named("memberlist-lan") ?? Scenario()
 
-    /// The options that choose a protocol. Without any of them, the question is about memberlist.
-    private static let protocolOptions = [
-        "preset", "protocol", "dissemination", "gossip-mode", "topology",
-    ]
+    /// The work for a choice of settings, by default: the client operations of its runs times the
+    /// node count.
+    private static let usualWork = 2_000_000.0
 
     /// Creates the question from `arguments`, the options of a scenario, whose values may be lists.
     /// The goals must also be met under `faults`, the value of `--under`. `seedCount` is the number
-    /// of runs per estimate; nil for the default. `cost` is the quantity to minimize.
+    /// of runs in a full trial; nil for the default. `cost` is the quantity to minimize.
     ///
     /// Throws a `ValidationError` about the first mistake.
     init(
@@ -66,9 +63,14 @@ struct AdviceQuestion {
         // 1. The options with a single value describe the baseline that all conditions start from.
         let axes = try SweepAxis.axes(of: arguments)
         let singleValued = axes.filter { $0.argumentsPerValue.count == 1 }
-        let given = try GivenSettings.parsing(singleValued.flatMap(\.argumentsPerValue))
+        let typed = try GivenSettings.parsing(singleValued.flatMap(\.argumentsPerValue))
+        // A preset is the base, because as an option it would undo the time limit of the base.
+        let given = typed.removing(["preset"])
+        let isMemberlist = TranslatedArguments.isAboutMemberlist(arguments)
+        let preset = typed.presetName.flatMap(NamedScenario.named)
         base = try Self.baseScenario(
-            for: axes, given: given, isAboutFailureDetection: isAboutFailureDetection)
+            from: preset ?? (isMemberlist ? Self.defaultScenario : Scenario()), given: given,
+            keepsTimeLimit: isAboutFailureDetection || (preset != nil && !isMemberlist))
         let baseline = try given.scenario(base: base)
         if !isAboutFailureDetection { try Self.checkSearchable(baseline) }
 
@@ -95,8 +97,11 @@ struct AdviceQuestion {
         }
         conditionScenarios = try conditions.map { [base] in try $0.scenario(base: base) }
 
-        // 4. Note what the report says about the options.
-        warnings = try Self.ambiguityWarnings(about: axes, in: baseline)
+        // 4. Refuse doubtful options, and note what the report says about the others.
+        for arguments in axes.flatMap(\.argumentsPerValue) {
+            try GivenSettings.parsing([arguments]).checkValuesAreClear(in: [baseline])
+        }
+        try typed.checkEffects(in: conditionScenarios)
         isRateAssumed = !axes.contains { $0.name == "rate" }
         givenValues = Self.memberlistValues(of: given, in: baseline)
 
@@ -110,7 +115,8 @@ struct AdviceQuestion {
                 axes: axes, scenarios: conditionScenarios)
         }
         let baselineSettings = space.axes.map { $0.withValue(baseline.text(of: $0.name)) }
-        let defaultSeedCount = isAboutFailureDetection ? 60 : 10
+        let defaultSeedCount =
+            isAboutFailureDetection ? 60 : Self.affordableSeedCount(under: conditionScenarios)
         search = SettingSearch(
             space, current: baselineSettings, keepsCurrent: baseline.usesMemberlist,
             goals: goals, cost: cost, seedCount: seedCount ?? defaultSeedCount,
@@ -136,16 +142,29 @@ struct AdviceQuestion {
         }
     }
 
-    /// Returns the scenario that supplies the defaults. For dissemination, its runs last long
-    /// enough for `minValueCount` values, but at least 20 s and at most 200 s.
-    private static func baseScenario(
-        for axes: [SweepAxis], given: GivenSettings, isAboutFailureDetection: Bool
-    ) throws -> Scenario {
-        let choosesProtocol = axes.contains { protocolOptions.contains($0.name) }
-        var base = choosesProtocol ? Scenario() : defaultScenario
+    /// Returns the most seeds, from 20 to 100 in steps of 20, that need at most the `usualWork`.
+    private static func affordableSeedCount(under conditions: [Scenario]) -> Int {
+        var workPerSeed = 0.0
+        for scenario in conditions {
+            // By default, half of the operations broadcast a value, and the others are reads.
+            let operationRate = 2 * scenario.workload.valueRate
+            let seconds = scenario.workload.timeLimit?.inSeconds ?? 0
+            workPerSeed += operationRate * seconds * Double(scenario.nodeCount)
+        }
 
+        let step = RunTally.usualRunCount
+        let counts = stride(from: 5 * step, through: step, by: -step)
+        return counts.first { Double($0) * workPerSeed <= usualWork } ?? step
+    }
+
+    /// Returns the scenario that supplies the defaults. Unless it `keepsTimeLimit`, its runs last
+    /// long enough for `minValueCount` values, but at least 20 s and at most 200 s.
+    private static func baseScenario(
+        from defaults: Scenario, given: GivenSettings, keepsTimeLimit: Bool
+    ) throws -> Scenario {
+        var base = defaults
         let valueRate = try given.scenario(base: base).workload.valueRate
-        if valueRate > 0 && !isAboutFailureDetection {
+        if valueRate > 0 && !keepsTimeLimit {
             let neededSeconds = (minValueCount / valueRate).rounded(.up)
             base.workload.timeLimit = .seconds(Int64(min(200, max(20, neededSeconds))))
         }
@@ -204,18 +223,6 @@ struct AdviceQuestion {
         guard let nemesis else { return combinations }
         let faults = try GivenSettings.parsing([["--nemesis", nemesis]])
         return combinations + combinations.map { $0.adding(faults) }
-    }
-
-    /// Returns, for each option, the warnings about the first of its values that is ambiguous.
-    private static func ambiguityWarnings(about axes: [SweepAxis], in scenario: Scenario) throws
-        -> [String]
-    {
-        var warnings: [String] = []
-        for axis in axes {
-            let values = try axis.argumentsPerValue.map { try GivenSettings.parsing([$0]) }
-            warnings += values.firstAmbiguityWarnings(in: [scenario])
-        }
-        return warnings
     }
 
     /// Returns the `given` settings of memberlist, with the values that they have in `scenario`,

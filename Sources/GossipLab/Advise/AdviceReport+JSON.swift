@@ -19,15 +19,20 @@ extension AdviceReport {
         return .report(by: Provenance.current.jsonMembers, results)
     }
 
-    /// A row's `figures` are the measured values of what the goals limit, and the cost. A trial has
+    /// A row's `figures` are those of the text, or null if they are not finite. A trial has
     /// a scenario per condition; `command` repeats the first.
     private func json(of trial: Trial, isAnswer: Bool) -> JSONValue {
         let settings = trial.settings.map { ($0.name, JSONValue.string($0.text)) }
-        let figures = quantities.map { (name(of: $0), estimate(of: $0, in: trial).json) }
+        let figures = quantities.map { quantity in
+            let value = value(of: quantity, in: trial)
+            return (name(of: quantity), value?.isFinite == true ? JSONValue(value) : .null)
+        }
         return [
             "settings": JSONValue(members: settings),
             "figures": JSONValue(members: figures),
             "meets-goals": .bool(trial.meetsGoals),
+            "met-count": JSONValue(trial.tally.metCount),
+            "run-count": JSONValue(trial.tally.runCount),
             "is-answer": .bool(isAnswer),
             "command": .string(command(repeating: trial.scenarios[0], of: trial)),
         ]

@@ -1,14 +1,15 @@
 import Engine
+import Formats
 import Search
 
 /// The lines of `advise` about the programs that are built on memberlist, each of which was
 /// simulated with its own defaults:
 ///
-///     Consul       keep the defaults (p99 830 ms (792 to 880))
-///                  (meets the goal in 31 of 40 runs)
+///     Consul       keep the defaults (p99 830 ms)
+///                  (meets the goal in 97 of 100 runs)
 ///     Mimir, Loki  -memberlist.gossip-interval=150ms -memberlist.retransmit-factor=6
 extension AdviceReport {
-    /// The headline and a blank line: `Keep the defaults of Consul: they suffice in 31 of 40 runs.`
+    /// The headline and a blank line: `Keep the defaults: they suffice in 97 of 100 runs.`
     ///
     /// There is a headline only if memberlist itself and at least one program need no change.
     var headlineLines: [String] {
@@ -26,21 +27,9 @@ extension AdviceReport {
             subject += hasGivenSettings ? " in \(names)" : " of \(names)"
         }
 
-        let programTrials = unchanged.compactMap(\.recommendedTrial)
-        let runs = lowestShareText(among: [shownTrial] + programTrials)
-        return ["Keep \(subject): they suffice\(runs).", ""]
-    }
-
-    /// Returns ` in 31 of 40 runs` for the trial in which the lowest share of runs meets the goals;
-    /// empty if all runs meet them.
-    private func lowestShareText(among trials: [Trial]) -> String {
-        // Only a trial in which some run misses the goals has these counts.
-        let counts = trials.compactMap(\.runsMeetingGoals)
-        let lowestShare = counts.min { left, right in
-            // This compares the fractions `metCount / runCount` without dividing.
-            left.metCount * right.runCount < right.metCount * left.runCount
-        }
-        return lowestShare.map { " in \($0.metCount) of \($0.runCount) runs" } ?? ""
+        let tallies = unchanged.compactMap(\.recommendedTrial?.tally)
+        let lowest = tallies.reduce(shownTrial.tally) { $1.share < $0.share ? $1 : $0 }
+        return ["Keep \(subject): they suffice in \(lowest.text).", ""]
     }
 
     func programLines(for result: ProgramAdvice) -> [String] {
@@ -51,8 +40,8 @@ extension AdviceReport {
             lines = Fact(result.program.name, reasonForNoConfiguration(result)).lines()
         }
 
-        if let trial = result.recommendedTrial, let shortfall = shortfall(of: trial) {
-            lines += Fact("", "(\(shortfall))").lines()
+        if let trial = result.recommendedTrial {
+            lines += Fact("", "(\(tallyText(of: trial)))").lines()
         }
         if let caveat = caveat(for: result) { lines += Fact("", "(\(caveat))").lines() }
         return lines
@@ -76,7 +65,7 @@ extension AdviceReport {
     /// 3. It misses the goals with the user's settings, but meets them with its defaults.
     /// 4. It cannot meet the goals with the settings that its users can change.
     private func reasonForNoConfiguration(_ result: ProgramAdvice) -> String {
-        // The result for the first goal, such as ` (p99 830 ms (792 to 880))`. If no settings meet
+        // The result for the first goal, such as ` (p99 830 ms)`. If no settings meet
         // the goals, it is the result before the search.
         var measured = ""
         if let trial = result.recommendedTrial ?? result.baselineTrial {

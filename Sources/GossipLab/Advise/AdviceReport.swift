@@ -11,7 +11,8 @@ import Text
 ///     protocol     memberlist; change it with --protocol
 ///
 ///     ANSWER       gossip_interval 200ms, gossip_nodes 3, retransmit_mult 4, …
-///                  p99 830 ms (792 to 880), 30.10 msgs/op, max 28.8 s, from 40 runs
+///                  p99 830 ms, 30.10 msgs/op, max 28.8 s
+///                  meets the goal in 97 of 100 runs
 ///
 /// A chart of nearby intervals follows (`+Chart`), then a line for each program that is built on
 /// memberlist (`+Programs`), and last the command that repeats the runs. `AdviceQuestion` explains
@@ -56,7 +57,6 @@ struct AdviceReport {
         lines.append("")
 
         if let baselineFact { lines += baselineFact.lines() }
-        if let alternativesFact { lines += alternativesFact.lines() }
         lines += programAdvice.flatMap(programLines(for:))
         if let longerPauseNote { lines += longerPauseNote.lines() }
         lines.append(commandFact.line)
@@ -114,13 +114,12 @@ struct AdviceReport {
 
     private var answerFacts: [Fact] {
         let settings = textWithProbeTimeout(of: shownTrial.settings)
-        let results = Fact("", resultsText)
+        let results = [Fact("", resultsText), Fact("", tallyText(of: shownTrial))]
 
         let hasAnswer = advice.bestIndex != nil
         guard hasAnswer else {
-            var facts = [
-                Fact("NONE", "no settings meet \(goalWords). Nearest: \(settings)"), results,
-            ]
+            var facts = [Fact("NONE", "no settings meet \(goalWords). Nearest: \(settings)")]
+            facts += results
             if !baselineScenario.broadcastProtocol.hasFullLossRepair {
                 facts.append(
                     Fact("", "Nothing repairs losses here: add --gossip-mode push-pull-digest."))
@@ -128,37 +127,32 @@ struct AdviceReport {
             return facts
         }
 
-        var facts = [Fact("ANSWER", settings), results]
-        if let shortfall = shortfall(of: shownTrial) { facts.append(Fact("", shortfall)) }
-        return facts
+        return [Fact("ANSWER", settings)] + results
     }
 
-    /// The results of the `shownTrial`: `p99 830 ms (792 to 880), 30.10 msgs/op, max 28.8 s, from
-    /// 40 runs`.
+    /// The results of the `shownTrial`: `p99 830 ms, 30.10 msgs/op, max 28.8 s`.
     private var resultsText: String {
-        var text = quantitiesText(of: shownTrial)
-        if !question.isAboutFailureDetection {
-            // With a goal such as `max <= 5s`, the text already has a `max`: the median of the
-            // runs' maxima. The highest maximum then needs another label.
-            let maxLatency = Metric.timeToAllNodes(1)  // The quantile 1 is the maximum.
-            let hasGoalOnMax = quantities.contains { $0.metric == maxLatency }
-            let label = hasGoalOnMax ? "at worst" : "max"
-            text += ", \(label) \(maxLatencyText)"
-        }
-        return text + ", from \(shownTrial.runCountOfFirstCondition) runs"
+        let text = quantitiesText(of: shownTrial)
+        guard !question.isAboutFailureDetection else { return text }
+
+        // With a goal such as `max <= 5s`, the text already has a `max`, which 95 % of the runs
+        // keep. The highest maximum then needs another label.
+        let maxLatency = Metric.timeToAllNodes(1)  // The quantile 1 is the maximum.
+        let hasGoalOnMax = quantities.contains { $0.metric == maxLatency }
+        return text + ", \(hasGoalOnMax ? "at worst" : "max") \(maxLatencyText)"
     }
 
     /// The max latency over all runs, such as `1.2 s`.
     private var maxLatencyText: String {
-        guard let longest = shownTrial.maxLatencyMilliseconds.max(), longest.isFinite else {
+        guard let longest = shownTrial.maxLatencyMilliseconds, longest.isFinite else {
             return "unbounded"
         }
         return TimeSpan.milliseconds(Int64(longest)).adaptiveUnitText
     }
 
-    /// Returns words such as `meets the goal in 31 of 40 runs`; nil if all runs meet the goals.
-    func shortfall(of trial: Trial) -> String? {
-        trial.runsMeetingGoals.map { "meets \(goalWords) in \($0.metCount) of \($0.runCount) runs" }
+    /// Returns words such as `meets the goal in 97 of 100 runs`, or `… in only 5 of 8 runs`.
+    func tallyText(of trial: Trial) -> String {
+        "meets \(goalWords) in \(trial.meetsGoals ? "" : "only ")\(trial.tally.text)"
     }
 
     var goalWords: String { search.goals.count == 1 ? "the goal" : "all goals" }
@@ -171,26 +165,10 @@ struct AdviceReport {
             return nil
         }
 
-        let verdict =
-            if baseline.meetsGoals {
-                "enough"
-            } else if baseline.isUndecided {
-                "inconclusive"
-            } else {
-                "not enough"
-            }
+        let verdict = baseline.meetsGoals ? "enough" : "not enough"
         let settings = textOfDifferences(in: baseline.settings)
-        return Fact("usual", "\(settings): \(verdict), \(quantitiesText(of: baseline))")
-    }
-
-    /// Up to three other choices that meet the goals, with their costs; nil if there are none.
-    private var alternativesFact: Fact? {
-        guard !advice.alternatives.isEmpty else { return nil }
-        let texts = advice.alternatives.prefix(3).map { settings, cost in
-            let costText = cost.fixed(cost < 10 ? 1 : 0)
-            return "\(textOfDifferences(in: settings)) (\(costText) \(name(of: search.cost)))"
-        }
-        return Fact("also", texts.joined(separator: "; "))
+        let results = "\(quantitiesText(of: baseline)); \(tallyText(of: baseline))"
+        return Fact("usual", "\(settings): \(verdict), \(results)")
     }
 
     /// A caution if the failure detector's baseline settings suffice under the given faults.
@@ -251,8 +229,8 @@ struct AdviceReport {
     /// - `settings` are the `shownTrial`'s and keep the baseline's interval, so that the user need
     ///   not change the time-out.
     ///
-    /// The lines `usual` and `also` list how their settings differ from the `shownTrial`'s. So
-    /// there, even the baseline's interval is followed by its time-out.
+    /// The line `usual` lists how its settings differ from the `shownTrial`'s. So there,
+    /// even the baseline's interval is followed by its time-out.
     private func probeTimeout(impliedBy settings: [SearchSpace.SettingChoice]) -> TimeSpan? {
         let hasUserGivenTimeout = question.givenValues["probe-timeout"] != nil
         if hasUserGivenTimeout { return nil }
@@ -275,7 +253,8 @@ extension Trial {
 
 // MARK: Quantities
 
-/// The measurements of a trial in words: `p99 830 ms (792 to 880), 30.10 msgs/op`.
+/// The measurements of a trial in words: `p99 830 ms, 30.10 msgs/op`. A quantity of a goal has its
+/// `GoalResult.decisiveValue`, and the cost otherwise its mean.
 ///
 /// A condition is identified by its index.
 extension AdviceReport {
@@ -293,37 +272,28 @@ extension AdviceReport {
         quantities.map { quantityText($0, of: trial) }.joined(separator: ", ")
     }
 
-    /// Returns a text such as `30.10 msgs/op`. A time has its confidence interval, and its node
-    /// count if there are several: `p99 830 ms (792 to 880) with 100 nodes`.
+    /// Returns a text such as `30.10 msgs/op`. A time has its node count if there are several:
+    /// `p99 830 ms with 100 nodes`.
     func quantityText(_ quantity: Quantity, of trial: Trial) -> String {
         let name = name(of: quantity)
-        if quantity == search.cost { return "\(Self.numberText(trial.cost, of: quantity)) \(name)" }
-
-        let condition = hardestCondition(for: quantity, in: trial)
-        let estimate = trial.estimate(of: quantity, under: condition)
-        guard let mean = estimate.mean else {
-            // An estimate has no mean if its samples are mostly infinite, or if it has none.
-            let hasSamples = estimate.count > 0
-            let reason = hasSamples ? Self.infinityText(of: quantity) : "nothing to measure"
-            return "\(name): \(reason)"
+        guard let value = value(of: quantity, in: trial) else {
+            return "\(name): nothing to measure"
         }
+        guard value.isFinite else { return "\(name): \(Self.infinityText(of: quantity))" }
 
-        let meanText = Self.numberText(mean, of: quantity)
-        guard quantity.metric.isTime else { return "\(meanText) \(name)" }
+        let number = Self.numberText(value, of: quantity)
+        guard quantity.metric.isTime else { return "\(number) \(name)" }
 
-        var text = "\(name) \(meanText) ms"
-        if let interval = estimate.interval {
-            let low = Self.numberText(interval.lowerBound, of: quantity)
-            let high = Self.numberText(interval.upperBound, of: quantity)
-            text += " (\(low) to \(high))"
-        }
         let hasSeveralSizes = Set(question.conditionScenarios.map(\.nodeCount)).count > 1
-        if hasSeveralSizes { text += " with \(trial.scenarios[condition].nodeCount) nodes" }
-        return text
+        let nodeCount = trial.scenarios[hardestCondition(for: quantity, in: trial)].nodeCount
+        return "\(name) \(number) ms" + (hasSeveralSizes ? " with \(nodeCount) nodes" : "")
     }
 
-    func estimate(of quantity: Quantity, in trial: Trial) -> MeanEstimate {
-        trial.estimate(of: quantity, under: hardestCondition(for: quantity, in: trial))
+    /// Returns the value that the report shows; nil if there was nothing to measure.
+    func value(of quantity: Quantity, in trial: Trial) -> Double? {
+        let hasGoal = search.goals.quantities.contains(quantity)
+        guard hasGoal else { return trial.cost }
+        return trial.results[hardestCondition(for: quantity, in: trial)].decisiveValue(of: quantity)
     }
 
     /// Returns the condition under which the quantity's goal is hardest to meet; the first
@@ -342,18 +312,13 @@ extension AdviceReport {
             ? "not all arrive" : quantity.metric.text(of: .infinity)
     }
 
-    /// Returns `value` without the quantity's name: `830`, `30.10`, `never`. If `value` is nil,
-    /// the estimate has no mean, and the text is a short form of `infinityText`.
+    /// Returns `value` without the quantity's name: `830`, `30.10`, `never`; `-` if it is nil.
     static func numberText(_ value: Double?, of quantity: Quantity) -> String {
         let metric = quantity.metric
-        guard let value else {
+        guard let value else { return "-" }
+        guard value.isFinite else {
             return metric.isAboutValuesOrMessages ? "not all" : metric.text(of: .infinity)
         }
-        guard value.isFinite else { return "never" }
-
-        // A mean of counts, such as 0.25 false deaths per run, keeps its decimals.
-        let isFractionalCount = metric.unit == .count && value != value.rounded()
-        if isFractionalCount { return value.fixed(2) }
 
         let number = metric.tableCellText(value)
         let isPercentage = metric.unit == .share

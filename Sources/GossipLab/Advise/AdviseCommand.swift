@@ -7,7 +7,8 @@ import Search
 /// `gossip-lab advise`: finds the cheapest settings with which a cluster meets some goals.
 ///
 /// People paste the advice into production, so it is conservative: a program such as Consul keeps
-/// its defaults if they meet the goals, and a goal that the runs cannot confirm counts as missed.
+/// its defaults if they meet the goals, and no settings are recommended on the evidence of a few
+/// runs.
 struct AdviseCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "advise",
@@ -36,8 +37,7 @@ struct AdviseCommand: ParsableCommand {
             cheaper: add a goal such as '--goal "msgs/op <= 10"' for those. The last lines are for \
             the programs, each simulated with its own defaults. No configuration file is read.
 
-            Latencies are true propagation times in the simulation, not estimates from reads. A \
-            goal counts as met if the whole 95 % confidence interval is within the limit.
+            Latencies are true propagation times in the simulation, not estimates from reads.
 
             Examples:
 
@@ -75,7 +75,10 @@ struct AdviseCommand: ParsableCommand {
     var cost = Cost.messages
 
     @Option(
-        runs: "The number of runs per estimate. (default: 10, or 60 for failure detection)",
+        runs: """
+            The number of runs that confirm a choice of settings. (default: 100, or down to 20 in \
+            a large cluster; 60 for failure detection)
+            """,
         in: 2...10_000)
     var seeds: Int?
 
@@ -86,14 +89,13 @@ struct AdviseCommand: ParsableCommand {
         parsing: .allUnrecognized,
         help: ArgumentHelp(
             "Your cluster, as for 'gossip-lab run'. The defaults are those of the preset "
-                + "memberlist-lan. With --protocol, --topology or --gossip-mode, they are those of "
-                + "'run' instead.", valueName: "scenario options"))
+                + "memberlist-lan. With another protocol, which --topology or --gossip-mode alone "
+                + "also select, they are those of 'run' instead.", valueName: "scenario options"))
     var arguments: [String] = []
 
     /// The question; nil before validation. `run` must not build it again, because an option such
     /// as `--latency-map /dev/stdin` may name a pipe, which can be read only once.
     private var question: AdviceQuestion?
-    private var warnings: [String] = []
 
     private enum CodingKeys: String, CodingKey {
         case goalLists, under, cost, seeds, format, arguments
@@ -115,12 +117,10 @@ struct AdviseCommand: ParsableCommand {
         } catch let error as ValidationError {
             throw translated.restoringUserSpelling(error)
         }
-        warnings = question?.warnings.map(translated.restoringUserSpelling) ?? []
     }
 
     func run() throws {
         guard let question else { throw ExitCode.internalError }
-        Scenario.printWarnings(warnings)
 
         let progress = ProgressLine()
         let runs = RunCache { count in progress.update { "searching: \(count) runs" } }

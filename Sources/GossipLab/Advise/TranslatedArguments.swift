@@ -153,7 +153,7 @@ struct TranslatedArguments {
 
     /// Returns true for `--protocol memberlist`, `--protocol swim` or a preset such as
     /// `--preset memberlist-wan`, and if no option chooses a protocol.
-    private static func isAboutMemberlist(_ arguments: [String]) -> Bool {
+    static func isAboutMemberlist(_ arguments: [String]) -> Bool {
         let protocolName =
             value(of: "--protocol", in: arguments) ?? value(of: "--dissemination", in: arguments)
         if let protocolName { return ["memberlist", "swim"].contains(protocolName) }

@@ -32,7 +32,7 @@ struct SeedSensitivityTable {
 
         if mistakes.isEmpty, !isCSV {
             try StandardOutput.writeLine(
-                "Every claim holds with at least \(SeedSensitivity.requiredPercentage) % of the "
+                "Every claim holds with at least \(RunTally.requiredPercentage) % of the "
                     + "seeds, or its text says \"in this run\".")
         }
         return mistakes

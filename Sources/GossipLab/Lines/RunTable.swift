@@ -18,11 +18,17 @@ struct RunTable {
     private let recordedMetrics: [Metric]
     /// The user's further quantities that have no other column, such as `reached at 1.5`.
     private let extraQuantities: [Quantity]
+    /// True if the last column is `caution`, because the model is known to be wrong for some run.
+    private let hasCautions: Bool
 
     private static let reachAndRounds: [Metric] = [.reachedShare, .rounds]
 
     /// `records` are the names under which protocol files record numbers.
-    init(recordedNames records: [String] = [], quantities: [Quantity] = []) {
+    init(
+        for scenarios: [Scenario] = [], recordedNames records: [String] = [],
+        quantities: [Quantity] = []
+    ) {
+        hasCautions = scenarios.contains { $0.modelCaveat != nil }
         recordedMetrics = Set(records).sorted().flatMap(ProtocolMetric.statistics).map(Metric.of)
 
         let usualMetrics = [
@@ -58,6 +64,7 @@ struct RunTable {
             Metric.allCoverageMetrics.map(\.exportKey),
             extraQuantities.map(\.readingKey),
             newestOptions[Self.indexOfCoverage...].map(\.name),
+            hasCautions ? ["caution"] : [],
         ]
         return Array(groups.joined()).csvRow
     }
@@ -86,6 +93,7 @@ struct RunTable {
             Metric.allCoverageMetrics.map(cell),
             extraQuantities.map { outcome.value(of: $0)?.compactText ?? "" },
             newestOptions[Self.indexOfCoverage...].map(\.value.text),
+            hasCautions ? [scenario.modelCaveat ?? ""] : [],
         ]
         return Array(groups.joined()).csvRow
     }

@@ -45,6 +45,7 @@ struct SweepAxis: Equatable {
             }
             axes.append(try axis(of: option, in: text))
         }
+        try Setting.checkNamesDiffer(in: axes.map(\.option))
         return axes
     }
 

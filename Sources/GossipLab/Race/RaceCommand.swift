@@ -83,9 +83,6 @@ struct RaceCommand: ParsableCommand {
         progressLine.clear()
 
         Scenario.warnAboutUnusedCommands(in: pairs.flatMap(\.series).flatMap(\.outcomes))
-        if let ignoredCommandsNote = race.ignoredCommandsNote {
-            StandardError.writeLine("gossip-lab: \(ignoredCommandsNote)")
-        }
 
         if pairs.count == 1 {
             try format.write(pairs[0].text, pairs[0].json)

@@ -15,9 +15,6 @@ struct RacePlan: Equatable {
     private let challenge: BroadcastChallenge?
     /// Consecutive seeds, starting with the scenarios' own.
     let seeds: [UInt64]
-    /// A contender may be the file of a saved run, with commands that changed its cluster while it
-    /// ran. This note says that the race ignores those commands; nil if there are none.
-    let ignoredCommandsNote: String?
 
     /// `arguments` are the contenders, and options for all. `commands` is the text of `--do`, the
     /// commands for every run.
@@ -32,7 +29,6 @@ struct RacePlan: Equatable {
         contenders = zip(names, scenarios).map { RaceReport.Contender(name: $0, scenario: $1) }
         warnings = parsed.warnings + Self.loadWarnings(about: scenarios)
         challenge = parsed.challenge
-        ignoredCommandsNote = parsed.ignoredCommandsNote
     }
 
     /// Returns the warnings about loads that differ, although the race is allowed.

@@ -23,7 +23,8 @@ extension RaceReport {
         ]
 
         var json = JSONValue.report(
-            by: Provenance.current.jsonMembers, members, isPartial: isPartial)
+            by: Provenance.current.jsonMembers, members, isPartial: isPartial
+        ).withCaution(modelCaveat)
 
         if endsEarly {
             json = json.appendingMember("ended-early-seeds", perSide(endedEarlySeedsJSON))

@@ -19,6 +19,7 @@ extension RaceReport {
         // With nothing to judge, the verdict on the first pair says why.
         let canBeJudged = !firstPair.heats.isEmpty && firstPair.a.scenario.hasClients
         guard canBeJudged else { return firstPair.verdictText }
+        if let pair = pairs.first(where: { $0.modelCaveat != nil }) { return pair.verdictText }
         if pairs.allSatisfy({ $0.verdict.validSideCount == 0 }) {
             return "no contender is valid in all runs."
         }
@@ -53,6 +54,9 @@ extension RaceReport {
         guard !heats.isEmpty else { return "none: no seed was finished by both." }
         guard a.scenario.hasClients else {
             return "none: without clients, only the table compares them."
+        }
+        guard modelCaveat == nil else {
+            return "none: the model is unreliable, as the caution explains."
         }
 
         let verdict = verdict

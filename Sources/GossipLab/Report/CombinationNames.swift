@@ -184,11 +184,10 @@ struct CombinationNames {
 
     /// Returns the *tasks*, each as the indices of the combinations that compete with each other.
     ///
-    /// Without chosen axes, all combinations are one task. With chosen axes, a task has the
-    /// combinations under the same conditions, so that none wins merely by an easier condition,
-    /// such as a smaller value size.
+    /// A task has the combinations under the same conditions, so that none wins merely by an easier
+    /// condition, such as a smaller value size.
     func tasks(of report: SweepReport) -> [[Int]] {
-        let conditions = report.chosenAxes == nil ? [] : conditionOptions
+        let conditions = conditionOptions
         return Array(report.combinations.indices)
             .grouped { text(of: report.combinations[$0], for: conditions) }
             .map(\.elements)

@@ -59,18 +59,20 @@ struct CommonOptions {
     {
         var baseline = Baseline()
 
-        // Runs that end once the gossip has converged are compared with the preset `epidemic`,
-        // whatever their protocols are.
-        if report.endsAtConvergence {
-            baseline.scenario = NamedScenario.epidemic.scenario
-            baseline.shorthands = [Option(name: "preset", value: "epidemic")]
+        // Runs until convergence have a single value in place of a load.
+        let epidemic = NamedScenario.epidemic
+        if report.endsAtConvergence, report.chosenPresets.values.contains(epidemic.name) {
+            baseline.scenario = epidemic.scenario
+            baseline.shorthands = [Option(name: "preset", value: epidemic.name)]
             baseline.basicNames = ["node-count", "topology", "gossip-mode"]
+        } else if report.endsAtConvergence {
+            baseline.basicNames.remove("rate")
         }
 
-        // A textbook gossip protocol, such as `push`, sets several options. A sweep that
-        // `isEpidemic` has only variants of the preset above, so its basic option `gossip-mode`
-        // already names the protocol.
-        if !report.isEpidemic, let gossipName = first.textbookGossipName {
+        // A textbook gossip protocol, such as `push`, sets several options. Among variants of the
+        // preset above, the basic option `gossip-mode` already names the protocol.
+        let isVariantOfPreset = report.isEpidemic && !baseline.shorthands.isEmpty
+        if !isVariantOfPreset, let gossipName = first.textbookGossipName {
             baseline.scenario = baseline.scenario.adoptingProtocol(called: gossipName)
             if report.combinations.allSatisfy({ $0.scenario.protocolName == gossipName }) {
                 baseline.shorthands.append(Option(name: "protocol", value: gossipName))

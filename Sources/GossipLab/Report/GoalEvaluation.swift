@@ -7,7 +7,7 @@ import Text
 /// For the goal `delivery-mean <= 200ms`, the answer may give a combination's options, its result
 /// and its cost:
 ///
-///     cheapest     2kB, d 4, idontwant: delivery-mean 152, 3 MB
+///     cheapest     2kB, d 4, idontwant: delivery-mean 152, 3 MB; met in 3 of 3 runs
 ///
 /// A combination's *reach* is the share of the nodes that its values get to. `CombinationNames`
 /// divides the combinations into tasks and series.
@@ -18,10 +18,11 @@ struct GoalEvaluation {
 
     var quantities: [Quantity] { goals.quantities }
 
-    /// Returns true if all runs of a combination together meet every goal.
-    func isMet(by combination: SweepReport.Combination) -> Bool {
-        !combination.outcomes.isEmpty && worstLimitRatio(of: combination) <= 1
+    func result(of combination: SweepReport.Combination) -> GoalResult {
+        GoalResult(of: goals, in: combination.outcomes)
     }
+
+    func isMet(by combination: SweepReport.Combination) -> Bool { result(of: combination).isMet }
 
     /// Returns true if a run that passed its checks was stored without a metric that the goals
     /// need. The table's column `meets goals` then shows `?`.
@@ -32,12 +33,6 @@ struct GoalEvaluation {
         }
     }
 
-    /// Returns how far the worst goal is from its limit, as a ratio: 1.5 for 300 ms against a limit
-    /// of 200 ms. The goals are met at 1 or less.
-    private func worstLimitRatio(of combination: SweepReport.Combination) -> Double {
-        goals.reduce(0) { worst, goal in max(worst, goal.limitRatio(in: combination.outcomes)) }
-    }
-
     var facts: [Fact] { goals.facts + answer }
 
     /// The answer, by the first rule that applies:
@@ -46,6 +41,8 @@ struct GoalEvaluation {
     ///    meets the goals: `not judged`.
     /// 2. The sweep is over the node count: the cluster sizes that meet the goals.
     /// 3. Otherwise, the best combination of each task.
+    ///
+    /// Rules 2 and 3 leave out what the model cannot judge.
     private var answer: [Fact] {
         let unknownCount = report.combinations.count(where: isUnknown)
         var isMetByNone: Bool { !report.combinations.contains(where: isMet) }
@@ -56,18 +53,19 @@ struct GoalEvaluation {
         }
 
         // The smallest cluster is usually the cheapest, so report the sizes instead.
-        if names.isNodeCountSweep { return clusterSizeFacts }
-
-        return bestCombinationFacts
+        let facts = names.isNodeCountSweep ? clusterSizeFacts : bestCombinationFacts
+        return facts + report.unreliableTaskFacts(names)
     }
 
     // MARK: The best combination
 
-    /// For each task, the cheapest combination that meets the goals, or else the nearest. If the
-    /// tasks are too many for a line each, all combinations compete as one task.
+    /// For each task, the cheapest combination that meets the goals, or else the nearest.
     private var bestCombinationFacts: [Fact] {
-        var tasks = names.tasks(of: report)
-        if tasks.count > SweepReport.maxAnsweredTasks { tasks = [Array(tasks.joined())] }
+        let tasks = names.tasks(of: report).filter(report.isModelReliable)
+        guard tasks.count <= SweepReport.maxAnsweredTasks else {
+            let metCount = tasks.count { $0.contains { isMet(by: report.combinations[$0]) } }
+            return [Fact("met", "under \(metCount) of \(tasks.count) sets of conditions")]
+        }
         let cost = costMetric
 
         var facts: [Fact] = []
@@ -116,22 +114,23 @@ struct GoalEvaluation {
     private func isNearerToGoals(_ one: SweepReport.Combination, _ other: SweepReport.Combination)
         -> Bool
     {
-        let ratio = worstLimitRatio(of: one)
-        let otherRatio = worstLimitRatio(of: other)
+        let ratio = result(of: one).limitRatio
+        let otherRatio = result(of: other).limitRatio
         if ratio != otherRatio { return ratio < otherRatio }
         return reach(of: one) > reach(of: other)
     }
 
     /// Returns the name of `combination` with the metrics of the goals, its cost and its reach:
-    /// `2kB, d 4, idontwant: delivery-mean 152, 3 MB`.
+    /// `2kB, d 4, idontwant: delivery-mean 152, 3 MB; met in 3 of 3 runs`.
     private func description(of combination: SweepReport.Combination, cost: Metric) -> String {
+        let result = result(of: combination)
         var phrases: [String] = []
         // A goal on the cost is skipped here, because the cost follows below.
         for quantity in quantities where quantity != Quantity(cost) {
-            let estimate = quantity.estimate(in: combination.outcomes)
+            let decisiveValue = result.decisiveValue(of: quantity)
             let name = quantity.text
-            let value = quantity.text(of: estimate)
-            let isNumber = estimate.mean != nil
+            let value = quantity.cellText(of: decisiveValue)
+            let isNumber = decisiveValue?.isFinite ?? false
             let unit = (isNumber && quantity.metric.unit == .share) ? " %" : ""
             phrases.append("\(name) \(value)\(unit)")
         }
@@ -148,7 +147,8 @@ struct GoalEvaluation {
             phrases.append("reaches \(reachPercent.compactText) % of the nodes")
         }
 
-        return "\(names.name(of: combination)): \(phrases.joined(separator: ", "))"
+        let figures = phrases.joined(separator: ", ")
+        return "\(names.name(of: combination)): \(figures); met in \(result.tally.text)"
     }
 
     private static func text(of amount: Double, as cost: Metric) -> String {
@@ -160,7 +160,9 @@ struct GoalEvaluation {
     // MARK: Cluster sizes
 
     private var clusterSizeFacts: [Fact] {
-        names.combinationsBySeries(of: report).map { seriesName, clusters in
+        names.combinationsBySeries(of: report).compactMap { seriesName, clusters in
+            guard clusters.allSatisfy({ $0.scenario.modelCaveat == nil }) else { return nil }
+
             let met = clusters.filter(isMet).map(\.scenario.nodeCount)
             let missed = clusters.filter { !isMet(by: $0) }.map(\.scenario.nodeCount)
             let text = Self.text(ofSizesMet: met, missed: missed)
@@ -193,13 +195,12 @@ extension [Goal] {
 }
 
 extension Quantity {
-    /// Returns the typical value over several runs as a cell of a table; `-` without any runs.
-    func text(of estimate: MeanEstimate) -> String {
-        guard estimate.count > 0 else { return "-" }
-        // Despite having runs, an estimate has no mean if the typical value is infinite.
-        guard let mean = estimate.mean else { return metric.infinityText }
+    /// Returns `value` as a cell of a table; `-` if it is nil.
+    func cellText(of value: Double?) -> String {
+        guard let value else { return "-" }
+        guard value.isFinite else { return metric.infinityText }
 
-        let isFractionalCount = metric.unit == .count && mean != mean.rounded()
-        return isFractionalCount ? mean.fixed(2) : metric.tableCellText(mean)
+        let isFractionalCount = metric.unit == .count && value != value.rounded()
+        return isFractionalCount ? value.fixed(2) : metric.tableCellText(value)
     }
 }

@@ -192,7 +192,8 @@ struct RunCollection {
     // MARK: CSV
 
     func printCSV(with quantities: [Quantity]) throws {
-        let table = RunTable(recordedNames: recordedNames, quantities: quantities)
+        let table = RunTable(
+            for: combinations, recordedNames: recordedNames, quantities: quantities)
         try StandardOutput.writeRawLine(table.header)
 
         for key in runKeysInRowOrder {

@@ -28,6 +28,10 @@ struct SweepColumn {
     fileprivate func shows(_ quantity: Quantity) -> Bool {
         metric == quantity.metric && quantity.instant == nil
     }
+
+    fileprivate func hasHeading(of other: SweepColumn) -> Bool {
+        upperHeading == other.upperHeading && lowerHeading == other.lowerHeading
+    }
 }
 
 /// The choice of the columns for a sweep's table, and the text of their cells.
@@ -128,7 +132,7 @@ struct SweepColumns {
 
         // In runs without clients, an axis does not lead if it has a standard column, such as
         // `messages`. That column stays in its place.
-        var leadingAxes = [axes.y, axes.x]
+        var leadingAxes = axes.x == axes.y ? [axes.y] : [axes.y, axes.x]
         if !report.hasClients { leadingAxes.removeAll { standardColumn(for: $0) != nil } }
 
         var leading: [SweepColumn] = []
@@ -139,7 +143,11 @@ struct SweepColumns {
             leading.append(column)
         }
 
-        let remaining = standard.filter { !leadingAxes.contains(where: $0.shows) }
+        // The axis `max` replaces the standard column `max`, which leaves out missing values.
+        let remaining = standard.filter { column in
+            !leadingAxes.contains(where: column.shows)
+                && !leading.contains(where: column.hasHeading)
+        }
         return leading + remaining
     }
 
@@ -175,6 +183,9 @@ struct SweepColumns {
     private var latencyColumns: [SweepColumn] {
         // For runs that gossip in rounds until convergence, the column `rounds` replaces these.
         if report.isMeasuredInRounds { return [] }
+
+        // A single value has a single latency.
+        if report.endsAtConvergence { return [meanColumn("max,", "ms", .latency(1))] }
 
         let doChallengeLimitsApply = report.isChallenge
         if doChallengeLimitsApply {
@@ -240,17 +251,20 @@ struct SweepColumns {
         for quantity in evaluation.quantities where !shownElsewhere.contains(quantity) {
             let unit = quantity.metric.unit == .share ? ", %" : ""
             let goal = column("goal:", quantity.text + unit) { row in
-                quantity.text(of: quantity.estimate(in: row.outcomes))
+                quantity.cellText(of: evaluation.result(of: row).decisiveValue(of: quantity))
             }
             columns.append(goal)
         }
 
         if !evaluation.goals.isEmpty {
+            let tally = column("within", "goals") { row in
+                evaluation.isUnknown(for: row) ? "?" : evaluation.result(of: row).tally.fraction
+            }
             let verdict = column("meets", "goals") { row in
-                if evaluation.isUnknown(for: row) { return "?" }
+                if evaluation.isUnknown(for: row) || row.scenario.modelCaveat != nil { return "?" }
                 return evaluation.isMet(by: row) ? "yes" : "no"
             }
-            columns.append(verdict)
+            columns += [tally, verdict]
         }
         return columns
     }

@@ -23,7 +23,9 @@ extension SweepReport {
     ///
     /// The winners are followed by the command that repeats the last winner's runs.
     func answerLines(_ names: CombinationNames, columns: Int) -> [String] {
-        guard !challenges.isEmpty else { return paretoExtremeFacts(names).map(\.line) }
+        guard !challengeSets.isEmpty else {
+            return (paretoExtremeFacts(names) + unreliableTaskFacts(names)).map(\.line)
+        }
 
         var lines: [String] = []
         let areWinnersWholeAnswer = doChallengeLimitsApply && !areChallengesUndecided
@@ -70,16 +72,15 @@ extension SweepReport {
         // latency and messages per operation.
         if endsAtConvergence { return [] }
 
-        guard let fastest = front.first, let cheapest = front.last else {
+        let fronts = paretoFronts(names)
+        if !fronts.isEmpty, fronts.allSatisfy(\.isEmpty) {
             let reason =
                 combinations.contains(where: \.isValid)
                 ? "the valid combinations cannot be compared" : "no combination has only valid runs"
             return [Fact("front", "empty: \(reason)")]
         }
-        return [
-            Fact("fastest", description(of: combinations[fastest], names)),
-            Fact("cheapest", description(of: combinations[cheapest], names)),
-        ]
+        return facts("fastest", fronts.map(\.first)) { description(of: $0, names) }
+            + facts("cheapest", fronts.map(\.last)) { description(of: $0, names) }
     }
 
     /// Returns the name of `combination` with its means:
@@ -102,8 +103,10 @@ extension SweepReport {
 
     /// The sets of challenges for which the report names the best combination: each challenge
     /// alone, with a name such as `challenge 3d`. If they are 3d and 3e, a last set named `both`
-    /// has them together.
+    /// has them together. There are none if the model cannot judge some combination.
     var challengeSets: [(name: String, challenges: [BroadcastChallenge])] {
+        guard isModelReliable(among: Array(combinations.indices)) else { return [] }
+
         var sets = challenges.map { (name: "challenge \($0.name)", challenges: [$0]) }
         let are3dAnd3e = challenges == BroadcastChallenge.withLimits
         if are3dAnd3e {

@@ -1,5 +1,6 @@
 import Engine
 import Formats
+import Text
 
 /// The kinds of sweeps, the axes on which each is compared, and the best combinations on them.
 ///
@@ -10,7 +11,7 @@ import Formats
 /// 2. The runs have no clients, and so no operations: `axesWithoutClients`.
 /// 3. The runs are about deliveries: `deliveryAxes`.
 ///
-/// On chosen axes, a combination competes only within its task; see `CombinationNames.tasks(of:)`.
+/// A combination competes only within its task; see `CombinationNames.tasks(of:)`.
 extension SweepReport {
     private static let deliveryAxes = Axes(
         x: Quantity(.duplicatesPerNode), y: Quantity(.meanDeliveryLatency))
@@ -132,15 +133,37 @@ extension SweepReport {
 
     /// Returns the Pareto front of each task, as indices of combinations by ascending x.
     ///
-    /// On chosen axes, there are no fronts if the runs have no clients, if less is not better on
-    /// an axis, or if each task has only one combination.
+    /// There are no fronts if each of several tasks has only one combination, nor on chosen axes if
+    /// the runs have no clients or less is not better. A task that the model cannot judge has none.
     func paretoFronts(_ names: CombinationNames) -> [[Int]] {
-        guard let chosenAxes else { return [front] }
-        guard hasClients, chosenAxes.x.metric.isCost, chosenAxes.y.metric.isCost else { return [] }
+        if let chosenAxes {
+            guard hasClients, chosenAxes.x.metric.isCost, chosenAxes.y.metric.isCost else {
+                return []
+            }
+        }
 
         let tasks = names.tasks(of: self)
         let hasCompetitors = tasks.count < combinations.count
-        return hasCompetitors ? tasks.map(front(among:)) : []
+        let isSingleStandardTask = chosenAxes == nil && tasks.count == 1
+        guard hasCompetitors || isSingleStandardTask else { return [] }
+        return tasks.filter(isModelReliable).map(front(among:))
+    }
+
+    /// Returns false if the model is known to be wrong for one of the combinations at `indices`.
+    func isModelReliable(among indices: [Int]) -> Bool {
+        indices.allSatisfy { combinations[$0].scenario.modelCaveat == nil }
+    }
+
+    /// Returns the line that takes the place of the winners which the model cannot name, if any.
+    func unreliableTaskFacts(_ names: CombinationNames) -> [Fact] {
+        let tasks = names.tasks(of: self).filter { !isModelReliable(among: $0) }
+        guard !tasks.isEmpty else { return [] }
+
+        let conditions = tasks.map {
+            names.text(of: combinations[$0[0]], for: names.conditionOptions)
+        }
+        let subject = conditions == [""] ? "" : conditions.listed(atMost: 4, separator: "; ") + ": "
+        return [Fact("not judged", subject + "the model is unreliable, as the caution explains")]
     }
 
     /// Returns report lines with the lowest combination of each task on each of the chosen axes;
@@ -149,26 +172,27 @@ extension SweepReport {
     ///     lowest y     tree4: messages 1,440, max 508 ms
     ///     lowest x     tree4: messages 1,440, max 508 ms
     func lowestOnAxesFacts(_ names: CombinationNames) -> [Fact] {
-        let fronts = paretoFronts(names)
-        guard fronts.count <= Self.maxAnsweredTasks else { return [] }
-
-        // Along a front, x rises and y falls.
-        let lowestY = fronts.compactMap(\.last)
-        let lowestX = fronts.compactMap(\.first)
-
-        let hasDeliveryAxes = axes == Self.deliveryAxes
-        return facts(titled: hasDeliveryAxes ? "fastest" : "lowest y", on: lowestY, names)
-            + facts(titled: hasDeliveryAxes ? "cheapest" : "lowest x", on: lowestX, names)
-    }
-
-    private func facts(titled title: String, on indices: [Int], _ names: CombinationNames) -> [Fact]
-    {
         let axes = axes
-        return indices.enumerated().map { position, index in
-            let combination = combinations[index]
+        func description(of combination: Combination) -> String {
             let y = combination.meanText(of: axes.y)
             let x = combination.meanText(of: axes.x)
-            return Fact(position == 0 ? title : "", "\(names.name(of: combination)): \(y), \(x)")
+            return "\(names.name(of: combination)): \(y), \(x)"
+        }
+
+        // Along a front, x rises and y falls.
+        let fronts = paretoFronts(names)
+        let hasDeliveryAxes = axes == Self.deliveryAxes
+        return facts(hasDeliveryAxes ? "fastest" : "lowest y", fronts.map(\.last), description)
+            + facts(hasDeliveryAxes ? "cheapest" : "lowest x", fronts.map(\.first), description)
+    }
+
+    /// Returns a line for the winner of each task, which is nil for a task without one; no lines if
+    /// there are too many tasks.
+    func facts(_ title: String, _ winners: [Int?], _ description: (Combination) -> String) -> [Fact]
+    {
+        guard winners.count <= Self.maxAnsweredTasks else { return [] }
+        return winners.compactMap(\.self).enumerated().map { position, index in
+            Fact(position == 0 ? title : "", description(combinations[index]))
         }
     }
 }

@@ -81,7 +81,6 @@ extension SweepReport {
             if let unconvergedFact { facts.append(unconvergedFact) }
         } else {
             facts += exclusionsFromFront(among: runs)
-            if let caution = unequalConditionsCaution(names) { facts.append(caution) }
         }
         return facts
     }
@@ -132,21 +131,6 @@ extension SweepReport {
             facts.append(Fact("unmeasured", text))
         }
         return facts
-    }
-
-    /// Returns a caution if one front compares easy and hard conditions, as with `--loss 0,0.3`.
-    private func unequalConditionsCaution(_ names: CombinationNames) -> Fact? {
-        // On chosen axes, each set of conditions has its own front.
-        guard chosenAxes == nil else { return nil }
-
-        // A sweep over the node count has no front.
-        guard !names.isNodeCountSweep else { return nil }
-
-        let conditions = names.conditionOptions
-        guard !conditions.isEmpty else { return nil }
-
-        let list = conditions.joined(separator: ", ")
-        return Fact("caution", "the conditions differ in \(list): the front compares unequal tasks")
     }
 
     private var explanationFact: Fact? {

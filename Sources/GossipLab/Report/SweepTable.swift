@@ -127,6 +127,7 @@ struct SweepTable {
             notes.append("(1) mean over this many runs: the others \(reason)")
         }
         notes += challengeNotes
+        if !evaluation.goals.isEmpty { notes.append(GoalText.ruleNote) }
 
         let intervals = report.hasSeveralSeeds ? ", with 95 % confidence intervals" : ""
         notes.append("means over seeds\(intervals)")
@@ -153,11 +154,10 @@ struct SweepTable {
     }
 
     private var frontDefinition: String {
-        guard report.chosenAxes != nil else { return "nothing else is both cheaper and faster" }
-
         let conditions = names.conditionOptions.joined(separator: ", ")
-        if conditions.isEmpty { return "nothing else is lower on both axes" }
-        return "nothing with this \(conditions) is lower on both axes"
+        let subject = conditions.isEmpty ? "nothing else" : "nothing with this \(conditions)"
+        let better = report.chosenAxes == nil ? "both cheaper and faster" : "lower on both axes"
+        return "\(subject) is \(better)"
     }
 
     /// The reason why a mean is over only some of its runs, as in the cell `27.0 (1)`; nil if there

@@ -28,9 +28,9 @@ struct RunRequest {
     ///
     /// - Parameters:
     ///   - replaysToLastEvent: True to end a stored session after its recorded number of events.
-    ///   - isJob: True if the run is one of the many runs of a sweep. This skips the check that a
-    ///     command such as `drop message 17` names a message that is sent. The sweep has made that
-    ///     check with its first seed.
+    ///   - isJob: True if the run is one of the many runs of a sweep. This skips the checks that
+    ///     the options have an effect, and that a command such as `drop message 17` names a message
+    ///     that is sent. The sweep has made them for all its runs together.
     init(
         _ sessionOptions: SessionOptions, _ options: ScenarioOptions,
         replaysToLastEvent: Bool = false,
@@ -51,6 +51,11 @@ struct RunRequest {
             }
         } else {
             scenario = try options.scenario()
+        }
+
+        if !isJob {
+            try sessionOptions.checkAreClear(options, in: scenario)
+            if session == nil { try options.given.checkEffects(in: [scenario]) }
         }
         self.session = session
         self.sessionOptions = sessionOptions
@@ -80,7 +85,7 @@ struct RunRequest {
     // MARK: Notices
 
     func printWarnings() {
-        Scenario.printWarnings(sessionOptions?.warnings(about: options, in: scenario) ?? [])
+        Scenario.printWarnings(options.given.idlePaceWarnings(in: [scenario]))
         Scenario.printWarnings([session?.replayWarning].compactMap(\.self))
         if options.given.contains("topology") { Scenario.warnAboutUnusedTopology(in: [scenario]) }
         Scenario.warnAboutSettingsAndCost(of: [scenario])

@@ -29,7 +29,8 @@ extension SeriesReport {
             "valid?": validity,
         ]
         let report = JSONValue.report(
-            by: Provenance.current.jsonMembers, results, isPartial: isPartial)
+            by: Provenance.current.jsonMembers, results, isPartial: isPartial
+        ).withCaution(scenario.modelCaveat)
 
         guard !earlySeeds.isEmpty else { return report }
         return report.appendingMember("ended-early-seeds", .array(earlySeeds))
@@ -65,9 +66,6 @@ extension SeriesReport {
 
 extension MeanEstimate {
     /// The mean, the ends of its interval, and the size of the sample; null for missing values.
-    ///
-    /// An infinite end is null too. The interval of a median, which this type may also hold, can
-    /// have such an end if some values never arrive.
     var json: JSONValue {
         [
             "mean": JSONValue(mean), "low": JSONValue(interval?.lowerBound),

@@ -164,17 +164,18 @@ extension SweepCommand {
             StandardError.writeLine("gossip-lab: ended before the metrics were measured")
             throw ExitCode.interrupted
         }
-        warnAboutUnrecordedMetrics(in: sweep)
+        try checkMetricsAreRecorded(in: sweep)
     }
 
-    /// Warns of each number that a goal or an axis expects from a protocol, but that no run has.
-    private func warnAboutUnrecordedMetrics(in sweep: Sweep) {
+    /// Throws if a goal or an axis expects a number from a protocol, but no run has it.
+    private func checkMetricsAreRecorded(in sweep: Sweep) throws {
         let recorded = sweep.outcomes.compactMap(\.self).protocolMetrics
         for metric in sweep.quantities.map(\.metric) {
             let isFromProtocol = metric.unit == .real
             guard isFromProtocol, !recorded.contains(metric) else { continue }
-            let suggestion = metric.name.didYouMeanSuffix(among: recorded.map(\.name))
-            StandardError.writeLine("gossip-lab: no run ends with '\(metric.name)'" + suggestion)
+            let suggestion = metric.name.didYouMeanSuffix(
+                among: recorded.map(\.name), or: ": name a number that the protocol records.")
+            throw InputFailure("no run ends with '\(metric.name)'" + suggestion)
         }
     }
 

@@ -101,6 +101,7 @@ struct SweepCommand: ParsableCommand {
         }
         try checkOutputs()
         plan = try SweepPlan(arguments: arguments, seedCount: seeds, commands: commands)
+        try plan?.checkTypedOptions()
         try checkFilesDiffer(outputs: ["--output": output, "--svg": svg])
     }
 
@@ -178,7 +179,7 @@ struct SweepCommand: ParsableCommand {
     func run() throws {
         // The argument parser has called `validate`, which sets the plan.
         guard let plan else { throw ExitCode.internalError }
-        Scenario.printWarnings(plan.warnings)
+        Scenario.printWarnings(plan.givenSettings.idlePaceWarnings(in: plan.combinations))
         try runSweep(plan)
     }
 }

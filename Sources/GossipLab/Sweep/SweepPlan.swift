@@ -21,8 +21,8 @@ struct SweepPlan {
     let seeds: [UInt64]
     /// The settings of all axes together, which tell whether the user gave an option at all.
     let givenSettings: GivenSettings
-    /// The warnings about options without an effect in any combination, and about ambiguous values.
-    let warnings: [String]
+    /// The settings of each value of each axis.
+    private let settingsPerValue: [GivenSettings]
     /// The value of `--preset` for each combination that has one. A key is the combination's
     /// scenario with the seed 0, so that the runs with all seeds have the same key.
     private(set) var presets: [Scenario: String] = [:]
@@ -69,20 +69,25 @@ struct SweepPlan {
             challenges[key] = combination.settings.challenge
         }
 
-        // 3. The warnings. With `--do`, a command may yet give most options an effect.
-        givenSettings = space.settingsPerAxis.joined().reduce(GivenSettings()) { $0.adding($1) }
-        let ineffective =
-            commands == nil
-            ? givenSettings.ineffectiveOptionWarnings(in: scenarios)
-            : givenSettings.idlePaceWarnings(in: scenarios)
-        let ambiguous = space.settingsPerAxis.flatMap { $0.firstAmbiguityWarnings(in: scenarios) }
-        warnings = ineffective + ambiguous
+        settingsPerValue = Array(space.settingsPerAxis.joined())
+        givenSettings = settingsPerValue.reduce(GivenSettings()) { $0.adding($1) }
 
-        // 4. The final number of seeds. Its default depends on the scenarios of step 2.
+        // 3. The final number of seeds. Its default depends on the scenarios of step 2.
         let hasSeedList = seedValues.count > 1
         let hasDefaultSeedCount = seedCount == nil && !hasSeedList
         let needsFewSeeds = hasDefaultSeedCount && scenarios.contains(where: Self.hasManyDeliveries)
         seeds = needsFewSeeds ? Array(allSeeds.prefix(Self.fewSeedCount)) : allSeeds
+    }
+
+    /// Throws a `ValidationError` if a typed value is ambiguous, or has no effect in any combination.
+    /// With `--do`, a command may yet give most options an effect.
+    func checkTypedOptions() throws {
+        for value in settingsPerValue {
+            let settings = givenSettings.adding(value)
+            try settings.checkValuesAreClear(in: combinations)
+            if commands == nil { try settings.checkEffects(in: combinations) }
+        }
+        try givenSettings.checkGossipIntervalIsClear(in: combinations)
     }
 
     /// Returns the seeds for the values of `--seed`, such as `[["--seed", "1"], ["--seed", "5"]]`.

@@ -104,7 +104,7 @@ struct SweepWork {
     /// Prints a shell command for each missing run: `gossip-lab run --format ndjson … --job id=…`.
     func listJobs() throws {
         for index in sweep.missingRunIndices {
-            let command = sweep.runs[index].command(extraOptions: ["--format", "ndjson"])
+            let command = sweep.runs[index].jobCommand
             try StandardOutput.writeRawLine(
                 "\(command) --job \(jobForRun(index).argument.shellQuoted)")
         }
@@ -115,7 +115,8 @@ struct SweepWork {
         let recordedNames = plan.combinations.flatMap {
             $0.protocolFile?.declarations?.recordNames ?? []
         }
-        return RunTable(recordedNames: recordedNames, quantities: sweep.quantities)
+        return RunTable(
+            for: plan.combinations, recordedNames: recordedNames, quantities: sweep.quantities)
     }
 
     func printTable() throws {

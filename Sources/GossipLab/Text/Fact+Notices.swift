@@ -72,10 +72,7 @@ extension Fact {
     /// Creates the caution that a protocol's model is unreliable for values as large as those in
     /// one of `scenarios`. The protocol supplies the words.
     private init?(limitOfModelIn scenarios: [Scenario]) {
-        let caveats = scenarios.lazy.compactMap { scenario in
-            scenario.broadcastProtocol.traits.wording.valueSizeCaveat?(scenario.workload.valueSize)
-        }
-        guard let caveat = caveats.first else { return nil }
+        guard let caveat = scenarios.lazy.compactMap(\.modelCaveat).first else { return nil }
         self.init("caution", caveat)
     }
 

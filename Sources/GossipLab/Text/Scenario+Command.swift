@@ -19,12 +19,23 @@ extension Scenario {
         challenge: BroadcastChallenge? = nil
     ) -> String {
         let start = [name] + options
+        let exact = words(preset: preset, challenge: challenge)
+        return Launcher.lab.command(
+            start + (script == nil ? removingIdleOptions(from: exact) : exact))
+    }
 
+    /// The command for a job of a sweep, which must give the same scenario, even in the options
+    /// that have no effect.
+    var jobCommand: String {
+        Launcher.lab.command(["run", "--format", "ndjson"] + words(preset: nil, challenge: nil))
+    }
+
+    private func words(preset: String?, challenge: BroadcastChallenge?) -> [String] {
         let triesShortForm = preset != nil || challenge != nil || hasEndlessScript
         if triesShortForm, let words = shortForm(preset: preset, challenge: challenge) {
-            return Launcher.lab.command(start + words)
+            return words
         }
-        return Launcher.lab.command(start + longForm(challenge: challenge))
+        return longForm(challenge: challenge)
     }
 
     private var hasEndlessScript: Bool { script != nil && workload.timeLimit == nil }

@@ -112,6 +112,7 @@ struct GossipTUI: ParsableCommand {
         session = try sessionOptions.session(
             with: options,
             defaults: commandsDeferAntiEntropy ? defaults.withoutAntiEntropy : defaults)
+        if let session { try sessionOptions.checkAreClear(options, in: session.scenario) }
     }
 
     /// True if the run of `--do` begins without anti-entropy, as it would without the commands.
@@ -161,12 +162,13 @@ struct GossipTUI: ParsableCommand {
     private func openScenario(_ configuration: Configuration) throws {
         let opening = configuration.scenario ?? .standard
         let scenario = try opening.scenario(with: options)
+        try sessionOptions.checkAreClear(options, in: scenario)
         UnoptimizedBuild.relaunchOptimized(ifLarge: [scenario])
 
         let defersAntiEntropy = opening.defersAntiEntropy(in: scenario, with: options)
         let run = ClusterRun(defersAntiEntropy ? scenario.withoutAntiEntropy : scenario)
 
-        let warnings = scenario.warnings + options.given.warnings(in: [scenario])
+        let warnings = scenario.warnings + options.given.idleOptionWarnings(in: [scenario])
         if output.isRequested {
             for warning in warnings { StandardError.writeLine("gossip-tui: \(warning)") }
         }

@@ -48,9 +48,7 @@ struct WatchRaceCommand: FirstWordCommand {
         if let view = screen.view, ![.map, .spread, .statistics].contains(view) {
             throw ValidationError("a race has no view '\(view)': choose map, spread or statistics.")
         }
-        contenders = try Contenders(
-            arguments, program: "gossip-tui race", allowsNoTimeLimit: true
-        )
+        contenders = try Contenders(arguments, program: "gossip-tui race", isInteractive: true)
     }
 
     func run() throws {
@@ -59,7 +57,7 @@ struct WatchRaceCommand: FirstWordCommand {
         let scenarios = contenders.scenarios
         UnoptimizedBuild.relaunchOptimized(ifLarge: scenarios)
         let names = Race.names(of: scenarios, given: contenders.names)
-        let notes = [unusedTopologyRemark(about: contenders), contenders.ignoredCommandsNote]
+        let notes = [unusedTopologyRemark(about: contenders)]
         let remarks = notes.compactMap(\.self) + contenders.warnings
 
         if try output.printIfRequested(race: scenarios, names: names, configuration) {

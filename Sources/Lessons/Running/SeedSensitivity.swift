@@ -36,8 +36,6 @@ package struct SeedSensitivity: Sendable {
         package let isLimitedToShownRun: Bool
     }
 
-    package static let requiredPercentage = 95
-
     private static let qualifiers = ["in this run", "in these runs"]
 
     package let seedCount: Int
@@ -82,7 +80,7 @@ package struct SeedSensitivity: Sendable {
 
     /// Returns true if `claim` holds with too few seeds to stand without a qualifier.
     package func dependsOnSeed(_ claim: Claim) -> Bool {
-        claim.kind != .number && claim.passingSeedCount * 100 < seedCount * Self.requiredPercentage
+        claim.kind != .number && !RunTally(claim.passingSeedCount, of: seedCount).isEnough
     }
 
     /// The claims that depend on the seed, and whose text does not say so:
@@ -105,9 +103,10 @@ package struct SeedSensitivity: Sendable {
                 case .run, .check, .number: "'in this run' in a text"
                 }
             let seeds = "\(claim.passingSeedCount) of \(seedCount.withNoun("seed"))"
+            let enough = "\(RunTally.requiredPercentage) %"
             return LessonError(
                 line: claim.line,
-                "\(subject) with \(seeds): make that \(Self.requiredPercentage) %, or write \(advice)"
+                "\(subject) with \(seeds): make that \(enough), or write \(advice)"
             )
         }
     }

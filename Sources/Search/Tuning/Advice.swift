@@ -16,8 +16,6 @@ package struct Advice: Sendable {
     /// True if the answer is the current settings, even if others are cheaper.
     package var keepsCurrent = false
     package let runCount: Int
-    /// Other settings that meet the goals, with their costs, roughly the cheapest first.
-    package var alternatives: [(settings: [SearchSpace.SettingChoice], cost: Double)] = []
 
     /// Nil if no trial meets all goals.
     package var bestTrial: Trial? { bestIndex.map { trials[$0] } }

@@ -1,5 +1,5 @@
 /// The state of a branch-and-bound search for the longest period that meets the goals, for each
-/// choice of the other settings. It is the first phase of a `SettingSearch`.
+/// choice of the other settings.
 ///
 /// A *candidate* is one choice of the other settings, such as a fan-out of 3, and a trial simulates
 /// a candidate at one period.
@@ -12,7 +12,8 @@
 /// candidate misses the goals at a period, those that it dominates are taken to miss them too.
 ///
 /// The search makes no runs itself. Its owner runs the candidates at `indicesToTry()` and calls
-/// `record` for each, until none are left.
+/// `record` for each, until none are left. If more runs show that a success was luck, `refute`
+/// reopens that candidate.
 struct PeriodSearch {
     /// One choice of the other settings, with what is known about its periods.
     ///
@@ -26,7 +27,10 @@ struct PeriodSearch {
 
         /// The longest period that met the goals; -1 if there is none yet.
         fileprivate(set) var goodIndex = -1
-        fileprivate(set) var goodCost = Double.infinity
+        /// The trial at `goodIndex`.
+        fileprivate(set) var goodTrial: Trial?
+        /// True once a quick trial has met the goals by luck. Further quick trials would too.
+        fileprivate(set) var needsFullTrials = false
 
         /// The shortest period that is known to miss the goals; initially past the end.
         fileprivate var badIndex: Int
@@ -34,15 +38,16 @@ struct PeriodSearch {
         /// periods.
         fileprivate var badCost = 0.0
 
-        /// The period that has come closest to the goals, by `closestLimitRatio`.
+        /// The period that has missed the goals most narrowly, by `closestLimitRatio`.
         fileprivate(set) var closestIndex = 0
-        /// The lowest `Trial.worstRatioToGoalLimit` so far.
+        /// The lowest `Trial.worstRatioToGoalLimit` of a miss.
         fileprivate(set) var closestLimitRatio = Double.infinity
 
         /// The step size while no period has met the goals.
         fileprivate var stride = 1
 
         var hasMetGoals: Bool { goodIndex >= 0 }
+        var goodCost: Double { goodTrial?.cost ?? .infinity }
 
         fileprivate var hasUnknownPeriods: Bool { badIndex - goodIndex > 1 }
 
@@ -92,27 +97,42 @@ struct PeriodSearch {
         guard let trial else {
             // The settings are taken to be inconsistent at every period.
             candidates[index].goodIndex = -1
+            candidates[index].goodTrial = nil
             candidates[index].badIndex = 0
             return
         }
 
         let periodIndex = candidates[index].nextIndex
+        if trial.meetsGoals {
+            candidates[index].goodIndex = periodIndex
+            candidates[index].goodTrial = trial
+        } else {
+            recordMiss(trial, at: index, periodIndex: periodIndex)
+        }
+    }
+
+    /// Records that the good period of the candidate at `index` misses the goals in a full `trial`.
+    mutating func refute(at index: Int, by trial: Trial) {
+        let periodIndex = candidates[index].goodIndex
+        candidates[index].goodIndex = -1
+        candidates[index].goodTrial = nil
+        candidates[index].needsFullTrials = true
+        recordMiss(trial, at: index, periodIndex: periodIndex)
+        // The next period is the most likely to suffice.
+        candidates[index].stride = 1
+    }
+
+    private mutating func recordMiss(_ trial: Trial, at index: Int, periodIndex: Int) {
         let limitRatio = trial.worstRatioToGoalLimit
         if limitRatio < candidates[index].closestLimitRatio {
             candidates[index].closestIndex = periodIndex
             candidates[index].closestLimitRatio = limitRatio
         }
 
-        let meetsGoals = limitRatio <= 1
-        if meetsGoals {
-            candidates[index].goodIndex = periodIndex
-            candidates[index].goodCost = trial.cost
-        } else {
-            candidates[index].badIndex = periodIndex
-            candidates[index].badCost = trial.cost
-            if maySkipPeriods { candidates[index].stride *= 2 }
-            ruleOut(periodIndex, forCandidatesDominatedBy: candidates[index])
-        }
+        candidates[index].badIndex = periodIndex
+        candidates[index].badCost = trial.cost
+        if maySkipPeriods { candidates[index].stride *= 2 }
+        ruleOut(periodIndex, forCandidatesDominatedBy: candidates[index])
     }
 
     // MARK: Dominance

@@ -11,34 +11,12 @@ package import Engine
 /// 100 and 1000 nodes. They are about *dissemination*, how fast values spread, or about *failure
 /// detection*, how the nodes notice a crash.
 ///
-/// The search has three phases, with ever fewer settings and more runs for each:
+/// The search repeats two steps, so that only the likely answer gets many runs:
 ///
 /// 1. A `PeriodSearch` finds the longest period that meets the goals for each choice of the other
 ///    settings, with quick trials. It drops a choice once it cannot beat the cheapest so far.
-/// 2. The cheapest choices, the *finalists*, are ranked with several seeds.
-/// 3. The best finalists are run *in full*, with all seeds and for the whole time, at their own
-///    period and at the periods next to it.
+/// 2. The cheapest choice gets a full trial. If that misses the goals, step 1 goes on without it.
 package struct SettingSearch: Sendable {
-    /// A choice of settings that met the goals in the first phase.
-    private struct Finalist {
-        let others: [SearchSpace.SettingChoice]
-        /// The index of the period among the values of `space.period`.
-        var periodIndex: Int
-        /// The cost in the latest trial that met the goals.
-        var cost: Double
-        /// The tail latency in the second phase, which breaks ties.
-        var tailLatencyMilliseconds = 0.0
-    }
-
-    /// A finalist that met the goals in the third phase.
-    private struct Winner {
-        let others: [SearchSpace.SettingChoice]
-        /// The trials at the periods around the finalist's, the shortest period first.
-        let trials: [Trial]
-        /// The cost at the longest of those periods that meets the goals.
-        let cost: Double
-    }
-
     package private(set) var space: SearchSpace
     /// The settings before the search, in the order of `space.axes`: the period first.
     package private(set) var current: [SearchSpace.SettingChoice]
@@ -50,14 +28,13 @@ package struct SettingSearch: Sendable {
     /// The number of longer periods to show next to the answer.
     private let slowerNeighborCount: Int
 
-    private static let maxFinalistCount = 4
     /// The smallest ratio of two costs that counts as a difference.
     private static let significantCostRatio = 1.05
 
     package var goals: [Goal] { runner.goals }
     /// The metric to minimize.
     package var cost: Quantity { runner.cost }
-    /// The number of seeds for a trial in full.
+    /// The number of seeds for a full trial.
     package var seedCount: Int { runner.seedCount }
 
     /// `scenarios` returns a scenario with the given settings for each condition; nil if the
@@ -84,15 +61,8 @@ package struct SettingSearch: Sendable {
     /// 2. The cluster stays partitioned, and may get a rejoin interval: search with that interval.
     /// 3. Otherwise, search the space as it is.
     package func advice(with cache: RunCache) throws -> Advice {
-        // A baseline that may be the answer gets more seeds until it clearly meets or misses the
-        // goals. There is no baseline if the current settings are inconsistent.
-        let baseline =
-            if keepsCurrent {
-                try runner.trialUntilDecided(of: current, with: cache)
-            } else {
-                try runner.trial(of: current, seedCount: seedCount, with: cache)
-            }
-
+        // There is no baseline if the current settings are inconsistent.
+        let baseline = try trial(of: current, with: cache)
         if let baseline {
             if let advice = try adviceToKeepCurrent(baseline, with: cache) { return advice }
             if try needsRejoinInterval(baseline, with: cache) {
@@ -102,12 +72,11 @@ package struct SettingSearch: Sendable {
         return try adviceFromSearch(baseline: baseline, with: cache)
     }
 
-    /// Runs `settings` with few seeds if they are far from the limits, and with more if the verdict
-    /// is close. Returns nil if the settings are inconsistent.
+    /// Returns the full trial of `settings`; nil if they are inconsistent.
     package func trial(
         of settings: [SearchSpace.SettingChoice], with cache: RunCache
     ) throws -> Trial? {
-        try runner.trialWithSeedsAsNeeded(of: settings, with: cache)
+        try runner.fullTrial(of: settings, with: cache)
     }
 
     /// Returns the scenario that the search uses for run `number` of `scenario`, counted from 0.
@@ -115,129 +84,78 @@ package struct SettingSearch: Sendable {
         runner.scenarioForRun(number, of: scenario)
     }
 
-    // MARK: The three phases
+    // MARK: Searching
 
     private func adviceFromSearch(baseline: Trial?, with cache: RunCache) throws -> Advice {
-        // 1. Find a period for each choice of the other settings.
-        let candidates = try searchPeriods(with: cache)
-
-        // 2. Rank the cheapest choices.
-        let finalists = try confirmed(finalists(among: candidates), with: cache)
-        let ranking = ranked(finalists)
-
-        // 3. Run the best in full. The answer shows the `trials` of one choice at several periods.
-        let trials: [Trial]
-        var runnersUp: [Finalist] = []
-        if let winner = try winner(in: ranking, with: cache) {
-            trials = winner.trials
-            runnersUp = ranking.filter { $0.others != winner.others }
-        } else {
-            // No finalist meets the goals, so show the candidate that came closest, at the period
-            // where it did.
-            let closest = candidates.min { $0.closestLimitRatio < $1.closestLimitRatio }
-            // There are no candidates only if an axis has no values.
-            guard let closest else { throw CancellationError() }
-            trials = try neighborTrials(
-                around: closest.closestIndex, others: closest.others, with: cache)
-        }
+        let (others, periodIndex) = try bestChoice(with: cache)
+        let trials = try neighborTrials(around: periodIndex, others: others, with: cache)
 
         // The trials are in the order of their periods, and the longest period is the cheapest.
         return Advice(
             trials: trials, bestIndex: trials.lastIndex(where: \.meetsGoals), baseline: baseline,
-            runCount: cache.count,
-            alternatives: runnersUp.map { (settings: settings(of: $0), cost: $0.cost) })
+            runCount: cache.count)
     }
 
-    private func searchPeriods(with cache: RunCache) throws -> [PeriodSearch.Candidate] {
+    /// Returns the cheapest settings that meet the goals, or else those that come closest.
+    private func bestChoice(with cache: RunCache) throws -> (
+        others: [SearchSpace.SettingChoice], periodIndex: Int
+    ) {
         // In failure detection, a long period notices crashes late, and a short period declares
         // live nodes dead. Perhaps only one period does neither, so none may be skipped.
         var search = PeriodSearch(in: space, maySkipPeriods: !runner.isAboutFailureDetection)
 
-        while true {
-            let indices = search.indicesToTry()
-            if indices.isEmpty { return search.candidates }
+        try searchPeriods(in: &search, with: cache)
+        while let index = preferredIndex(among: search.candidates) {
+            let candidate = search.candidates[index]
+            let settings = space.settings(
+                periodIndex: candidate.goodIndex, others: candidate.others)
+            guard let trial = try trial(of: settings, with: cache), !trial.meetsGoals else {
+                return (candidate.others, candidate.goodIndex)
+            }
 
-            let choices = indices.map { index in
+            search.refute(at: index, by: trial)
+            try searchPeriods(in: &search, with: cache)
+        }
+
+        let closest = search.candidates.min { $0.closestLimitRatio < $1.closestLimitRatio }
+        // There are no candidates only if an axis has no values.
+        guard let closest else { throw CancellationError() }
+        return (closest.others, closest.closestIndex)
+    }
+
+    private func searchPeriods(in search: inout PeriodSearch, with cache: RunCache) throws {
+        while case let indices = search.indicesToTry(), !indices.isEmpty {
+            // Quick trials come first, because their results may make full trials needless.
+            let quickIndices = indices.filter { !search.candidates[$0].needsFullTrials }
+            let areQuick = !quickIndices.isEmpty
+            let chosenIndices = areQuick ? quickIndices : indices
+
+            let choices = chosenIndices.map { index in
                 let candidate = search.candidates[index]
                 return space.settings(periodIndex: candidate.nextIndex, others: candidate.others)
             }
-            let trials = try runner.quickTrials(of: choices, with: cache)
-            for (index, trial) in zip(indices, trials) { search.record(trial, at: index) }
-        }
-    }
-
-    /// Returns the cheapest few candidates that have met the goals. Ties go to those nearest to the
-    /// current settings.
-    private func finalists(among candidates: [PeriodSearch.Candidate]) -> [Finalist] {
-        let successful = candidates.filter(\.hasMetGoals).map { candidate in
-            Finalist(
-                others: candidate.others, periodIndex: candidate.goodIndex, cost: candidate.goodCost
-            )
-        }
-        let cheapestFirst = successful.sorted {
-            ($0.cost, distanceFromCurrent($0)) < ($1.cost, distanceFromCurrent($1))
-        }
-        return Array(cheapestFirst.prefix(Self.maxFinalistCount))
-    }
-
-    /// Runs the finalists with several seeds, and shortens the period of each until it meets the
-    /// goals. A finalist that misses them even at the shortest period is dropped.
-    private func confirmed(_ finalists: [Finalist], with cache: RunCache) throws -> [Finalist] {
-        var confirmed: [Finalist] = []
-        var pending = finalists
-        while !pending.isEmpty {
-            let trials = try runner.trials(
-                of: pending.map(settings(of:)), seedCount: max(2, seedCount / 2), isShortened: true,
-                with: cache)
-
-            var toRetry: [Finalist] = []
-            for (var finalist, trial) in zip(pending, trials) {
-                if let trial, trial.meetsGoals {
-                    finalist.cost = trial.cost
-                    finalist.tailLatencyMilliseconds = trial.tailLatencyMilliseconds
-                    confirmed.append(finalist)
-                } else if finalist.periodIndex > 0 {
-                    finalist.periodIndex -= 1
-                    toRetry.append(finalist)
-                }
+            let run = areQuick ? runner.quickTrials : runner.fullTrials
+            for (index, trial) in zip(chosenIndices, try run(choices, cache)) {
+                search.record(trial, at: index)
             }
-            pending = toRetry
         }
-        return confirmed
     }
 
-    /// Returns the finalists, the cheapest first. Those that nearly tie with the cheapest are
-    /// ordered by their distance from the current settings, and then by their tail latency.
-    private func ranked(_ finalists: [Finalist]) -> [Finalist] {
-        let cheapestFirst = finalists.sorted { $0.cost < $1.cost }
-        guard let cheapest = cheapestFirst.first else { return [] }
+    /// Returns the index of the cheapest candidate that has met the goals; nil if none has. Of
+    /// those that nearly tie, the nearest to the current settings wins, and then the one that is
+    /// furthest from the limits.
+    private func preferredIndex(among candidates: [PeriodSearch.Candidate]) -> Int? {
+        let successful = candidates.indices.filter { candidates[$0].hasMetGoals }
+        guard let lowestCost = successful.map({ candidates[$0].goodCost }).min() else { return nil }
 
-        let maxTiedCost = cheapest.cost * Self.significantCostRatio
-        var tied = Array(cheapestFirst.prefix { $0.cost <= maxTiedCost })
-        tied.sort {
-            (distanceFromCurrent($0), $0.tailLatencyMilliseconds)
-                < (distanceFromCurrent($1), $1.tailLatencyMilliseconds)
+        func rank(_ index: Int) -> (distance: Int, limitRatio: Double) {
+            let candidate = candidates[index]
+            let limitRatio = candidate.goodTrial?.worstRatioToGoalLimit ?? .infinity
+            return (distanceFromCurrent(candidate.others), limitRatio)
         }
-        return tied + cheapestFirst.dropFirst(tied.count)
-    }
-
-    /// Runs the finalists in full, in the order of `ranking`, and returns the first that meets the
-    /// goals, unless a later one is significantly cheaper. Returns nil if none meets them.
-    private func winner(in ranking: [Finalist], with cache: RunCache) throws -> Winner? {
-        var winner: Winner?
-        for finalist in ranking {
-            // The winner's cost is from its runs in full, and may be higher than in the ranking. Go
-            // on only if the next finalist now promises to be significantly cheaper.
-            if let winner, winner.cost <= finalist.cost * Self.significantCostRatio { break }
-
-            let trials = try neighborTrials(
-                around: finalist.periodIndex, others: finalist.others, with: cache)
-            guard let cost = trials.last(where: \.meetsGoals)?.cost else { continue }
-
-            let isBetter = winner.map { cost * Self.significantCostRatio < $0.cost } ?? true
-            if isBetter { winner = Winner(others: finalist.others, trials: trials, cost: cost) }
-        }
-        return winner
+        let maxTiedCost = lowestCost * Self.significantCostRatio
+        let tied = successful.filter { candidates[$0].goodCost <= maxTiedCost }
+        return tied.min { rank($0) < rank($1) }
     }
 
     /// Runs `others` in full at the period with `periodIndex` and at the periods next to it.
@@ -248,11 +166,7 @@ package struct SettingSearch: Sendable {
         let wanted = (periodIndex - fasterNeighborCount)..<(periodIndex + slowerNeighborCount + 1)
         let periodIndices = space.period.values.indices.clamped(to: wanted)
         let choices = periodIndices.map { space.settings(periodIndex: $0, others: others) }
-        return try runner.trials(of: choices, seedCount: seedCount, with: cache).compactMap(\.self)
-    }
-
-    private func settings(of finalist: Finalist) -> [SearchSpace.SettingChoice] {
-        space.settings(periodIndex: finalist.periodIndex, others: finalist.others)
+        return try runner.fullTrials(of: choices, with: cache).compactMap(\.self)
     }
 
     // MARK: Current settings
@@ -262,20 +176,20 @@ package struct SettingSearch: Sendable {
     private var currentOthers: ArraySlice<SearchSpace.SettingChoice> { current.dropFirst() }
 
     /// Returns the size of the change from the current settings, not counting the period. It breaks
-    /// ties between finalists. For goals about the spread of values, any change has the size 1.
-    private func distanceFromCurrent(_ finalist: Finalist) -> Int {
-        if runner.isAboutFailureDetection { return changeInSuspicionMultiplier(finalist) }
+    /// ties between candidates. For goals about the spread of values, any change has the size 1.
+    private func distanceFromCurrent(_ others: [SearchSpace.SettingChoice]) -> Int {
+        if runner.isAboutFailureDetection { return changeInSuspicionMultiplier(others) }
 
-        let hasChanges = zip(finalist.others, currentOthers).contains { new, old in new != old }
+        let hasChanges = zip(others, currentOthers).contains { new, old in new != old }
         return hasChanges ? 1 : 0
     }
 
     /// Returns the change in `suspicion-mult`, the only setting of failure detection besides the
     /// period: 2 for a change from 4 to 6. Its size matters, because a short suspicion time-out is
     /// as cheap as a long one, but kills paused nodes.
-    private func changeInSuspicionMultiplier(_ finalist: Finalist) -> Int {
+    private func changeInSuspicionMultiplier(_ others: [SearchSpace.SettingChoice]) -> Int {
         var distance = 0
-        for (new, old) in zip(finalist.others, currentOthers) where new != old {
+        for (new, old) in zip(others, currentOthers) where new != old {
             // The values are texts, such as `4`. If neither is a number, the change counts as 1.
             let newNumber = Int(new.text) ?? 0
             let oldNumber = Int(old.text) ?? 1
@@ -296,12 +210,9 @@ package struct SettingSearch: Sendable {
             let periodIndex = space.period.values.firstIndex(of: currentPeriod.text)
         else { return nil }
 
-        var trials = try neighborTrials(
+        let trials = try neighborTrials(
             around: periodIndex, others: Array(currentOthers), with: cache)
         guard let index = trials.firstIndex(where: { $0.settings == current }) else { return nil }
-
-        // Show the baseline in place of the new trial of the same settings: it may have more seeds.
-        trials[index] = baseline
         return Advice(
             trials: trials, bestIndex: index, baseline: baseline, keepsCurrent: true,
             runCount: cache.count)
@@ -315,11 +226,11 @@ package struct SettingSearch: Sendable {
     private func needsRejoinInterval(_ baseline: Trial, with cache: RunCache) throws -> Bool {
         guard space.mayAddRejoinInterval, !baseline.meetsGoals else { return false }
 
-        let doValuesStayMissing = baseline.maxLatencyMilliseconds.contains(.infinity)
+        let doValuesStayMissing = baseline.maxLatencyMilliseconds == .infinity
         guard doValuesStayMissing else { return false }
 
         let faulty = baseline.scenarios.filter { $0.hasFaults || $0.network.loss > 0 }
-        for number in 0..<seedCount {
+        for number in baseline.runs[0].indices {
             // Only a run that measures failure detection reports who was declared dead.
             let results = try cache.runs(
                 of: faulty.map { scenarioForRun(number, of: $0) }, measuring: [],
@@ -341,7 +252,7 @@ package struct SettingSearch: Sendable {
         for interval in longestFirst {
             search.space = space.rejoining(every: interval)
             search.current = current + [SearchSpace.rejoinAxis.withValue(interval)]
-            let trial = try runner.trialUntilDecided(of: search.current, with: cache)
+            let trial = try trial(of: search.current, with: cache)
             if let trial, trial.meetsGoals { break }
         }
 
@@ -351,7 +262,7 @@ package struct SettingSearch: Sendable {
         // `search` counts the interval among its current settings, but to the user it is new. So
         // the baseline is the trial with `0s`, which turns rejoining off.
         let withoutRejoining = current + [SearchSpace.rejoinAxis.withValue("0s")]
-        advice.baseline = try runner.trialUntilDecided(of: withoutRejoining, with: cache)
+        advice.baseline = try trial(of: withoutRejoining, with: cache)
         advice.keepsCurrent = false
         return advice
     }

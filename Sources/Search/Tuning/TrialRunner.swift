@@ -6,14 +6,12 @@ import Engine
 /// be met with 100 and with 1000 nodes, a trial with 10 seeds has 20 runs. A trial is nil if its
 /// settings are inconsistent.
 ///
-/// A trial's *verdict* is that the goals are met or missed. Two tests say how sure it is:
+/// There are two kinds of trial:
 ///
-/// - It is *clear* if the metrics are far from their limits, as 500 ms is from a limit of 1 s. Few
-///   seeds then suffice. Any other verdict is *close*, and is worth all `seedCount` seeds.
-/// - It is *undecided* if the goals are missed, but their limits are within the confidence
-///   intervals, as with 1020 ± 50 ms. The trial then gets even more seeds.
-///
-/// A *shortened* run has fewer broadcasts and ends sooner, for a quick estimate.
+/// - A *quick* trial has one seed, and its run is *shortened*: it has fewer broadcasts and ends
+///   sooner. A miss rules the settings out, but a success may be luck.
+/// - A *full* trial has all seeds, unless so many runs have missed the goals that the rest cannot
+///   change the verdict.
 struct TrialRunner: Sendable {
     let goals: [Goal]
     let cost: Quantity
@@ -23,13 +21,8 @@ struct TrialRunner: Sendable {
     let isAboutFailureDetection: Bool
     private let scenarios: @Sendable ([SearchSpace.SettingChoice]) -> [Scenario]?
 
-    /// The number of seeds that suffices for settings far from the limits.
-    private static let minSeedCount = 3
-    /// The maximum number of seeds for an undecided verdict, as a multiple of `seedCount`.
-    private static let maxSeedFactor = 16
-    /// The work limit for an undecided verdict: the client operations of all runs times the node
-    /// count.
-    private static let maxWork = 2_000_000.0
+    /// The number of seeds with which a full trial begins.
+    private static let firstSeedCount = 4
     /// The number of values that clients broadcast in a shortened run.
     private static let shortenedValueCount = 200.0
 
@@ -44,81 +37,48 @@ struct TrialRunner: Sendable {
         isAboutFailureDetection = goals.contains(where: \.isAboutFailureDetection)
     }
 
-    // MARK: Choosing the number of seeds
+    // MARK: Running
 
-    private static func reduced(_ seedCount: Int) -> Int { max(2, seedCount / 3) }
-
-    /// Returns a rough trial of each choice, from one shortened run per condition.
-    ///
-    /// Failure detection gets more runs, because a run has only one crash, which says little: a
-    /// third of the seeds, and all of them if the verdict is close.
     func quickTrials(
         of choices: [[SearchSpace.SettingChoice]], with cache: RunCache
     ) throws -> [Trial?] {
-        guard isAboutFailureDetection else {
-            return try trials(of: choices, seedCount: 1, isShortened: true, with: cache)
-        }
-        var results = try trials(of: choices, seedCount: Self.reduced(seedCount), with: cache)
+        try trials(of: choices, seedCount: 1, isShortened: true, with: cache)
+    }
 
-        let closeIndices = results.indices.filter { index in
-            guard let trial = results[index] else { return false }
-            return !trial.hasClearVerdict
+    /// Returns a full trial for each choice. The number of seeds doubles as long as the goals can
+    /// still be met.
+    func fullTrials(
+        of choices: [[SearchSpace.SettingChoice]], with cache: RunCache
+    ) throws -> [Trial?] {
+        var results = [Trial?](repeating: nil, count: choices.count)
+        var openIndices = Array(choices.indices)
+        var count = min(Self.firstSeedCount, seedCount)
+        while !openIndices.isEmpty {
+            let newTrials = try trials(
+                of: openIndices.map { choices[$0] }, seedCount: count, with: cache)
+            for (index, trial) in zip(openIndices, newTrials) { results[index] = trial }
+            if count == seedCount { break }
+
+            openIndices = openIndices.filter { results[$0].map(mayStillMeetGoals) ?? false }
+            count = min(2 * count, seedCount)
         }
-        let closeChoices = closeIndices.map { choices[$0] }
-        let fullTrials = try trials(of: closeChoices, seedCount: seedCount, with: cache)
-        for (index, trial) in zip(closeIndices, fullTrials) { results[index] = trial }
         return results
     }
 
-    /// Runs `settings` with few seeds if that gives a clear verdict, and otherwise with more.
-    func trialWithSeedsAsNeeded(
+    func fullTrial(
         of settings: [SearchSpace.SettingChoice], with cache: RunCache
     ) throws -> Trial? {
-        // A run of failure detection has only one crash, so a few seeds would say too little.
-        let firstCount = isAboutFailureDetection ? seedCount : min(Self.minSeedCount, seedCount)
-        let first = try trial(of: settings, seedCount: firstCount, with: cache)
-        if let first, first.hasClearVerdict { return first }
-
-        return try trialUntilDecided(of: settings, with: cache)
+        try fullTrials(of: [settings], with: cache)[0]
     }
 
-    /// Begins with `seedCount` seeds, and doubles their number as long as the verdict is undecided.
-    /// If a limit on the seeds or the work comes first, the goals count as missed.
-    func trialUntilDecided(
-        of settings: [SearchSpace.SettingChoice], with cache: RunCache
-    ) throws -> Trial? {
-        var count = seedCount
-        while let trial = try trial(of: settings, seedCount: count, with: cache) {
-            guard trial.isUndecided, mayDouble(count, for: trial.scenarios) else { return trial }
-            count *= 2
+    private func mayStillMeetGoals(_ trial: Trial) -> Bool {
+        zip(trial.scenarios, trial.results).allSatisfy { condition, result in
+            result.tally.mayBeEnough(of: runCount(of: condition, seedCount: seedCount))
         }
-        return nil
-    }
-
-    private func mayDouble(_ count: Int, for conditions: [Scenario]) -> Bool {
-        guard count < Self.maxSeedFactor * seedCount else { return false }
-
-        var workPerSeed = 0.0
-        for scenario in conditions {
-            // By default, half of the operations broadcast a value, and the others are reads.
-            let operationRate = 2 * scenario.workload.valueRate
-            let seconds = scenario.workload.timeLimit?.inSeconds ?? 0
-            workPerSeed += operationRate * seconds * Double(scenario.nodeCount)
-        }
-        let doubledCount = 2 * count
-        return Double(doubledCount) * workPerSeed <= Self.maxWork
-    }
-
-    // MARK: Running
-
-    func trial(
-        of settings: [SearchSpace.SettingChoice], seedCount: Int, with cache: RunCache
-    ) throws -> Trial? {
-        try trials(of: [settings], seedCount: seedCount, with: cache)[0]
     }
 
     /// Returns a trial for each choice. If `isShortened` is true, runs without faults end sooner.
-    func trials(
+    private func trials(
         of choices: [[SearchSpace.SettingChoice]], seedCount: Int, isShortened: Bool = false,
         with cache: RunCache
     ) throws -> [Trial?] {
@@ -142,24 +102,28 @@ struct TrialRunner: Sendable {
         return zip(choices, conditionsPerChoice).map { settings, conditions in
             guard let conditions else { return nil }
 
-            var runsPerCondition: [[TrialRun]] = []
+            var withRuns: [(Scenario, runs: [TrialRun])] = []
             for condition in conditions {
                 let count = runCount(of: condition, seedCount: seedCount)
-                runsPerCondition.append(Array(remaining.prefix(count)))
+                withRuns.append((condition, Array(remaining.prefix(count))))
                 remaining = remaining.dropFirst(count)
             }
-            return Trial(
-                settings: settings, scenarios: conditions, runs: runsPerCondition,
-                probePacketsPerSecond: probePacketsPerSecond(under: conditions), goals: goals,
-                costQuantity: cost)
+            return Trial(of: settings, in: withRuns, goals: goals, cost: highestCost(in: withRuns))
         }
     }
 
-    /// Returns the cost of failure detection, the packets per second of an idle node under the
-    /// first condition; nil if the goals are about something else.
-    private func probePacketsPerSecond(under conditions: [Scenario]) -> Double? {
-        guard isAboutFailureDetection else { return nil }
-        return Experiment(conditions[0]).probeTraffic.packetsPerSecond
+    /// Returns the highest mean cost under any condition. The cost of failure detection is the
+    /// packets per second of an idle node, under the first condition.
+    private func highestCost(in conditions: [(Scenario, runs: [TrialRun])]) -> Double {
+        if isAboutFailureDetection {
+            return Experiment(conditions[0].0).probeTraffic.packetsPerSecond
+        }
+
+        let means = conditions.map { condition in
+            let costs = condition.runs.compactMap { $0.outcome?.value(of: cost) }
+            return MeanEstimate(of: costs).mean ?? .infinity
+        }
+        return means.max() ?? .infinity
     }
 
     // MARK: The scenarios of the runs
@@ -178,7 +142,7 @@ struct TrialRunner: Sendable {
         // For failure detection, a run with a single crash tests one node. A condition's own faults
         // test many nodes in each run, so fewer runs suffice.
         let needsFewerRuns = isAboutFailureDetection && condition.hasFaults
-        return needsFewerRuns ? Self.reduced(seedCount) : seedCount
+        return needsFewerRuns ? max(min(2, seedCount), seedCount / 3) : seedCount
     }
 
     /// Returns run `number` of a scenario, which has a seed of its own.

@@ -87,25 +87,4 @@ struct MeanEstimateTests {
         let low = MeanEstimate(successCount: 20, of: 20).interval?.lowerBound ?? 1
         #expect(abs(low - (1 - 0.1611)) <= 0.000_05)
     }
-
-    /// The places follow the binomial distribution: with ten elements, the second and the ninth.
-    @Test(arguments: [(10, 1, 8), (6, 0, 5), (5, 0, 4), (20, 5, 14), (2, 0, 1)])
-    func `the median lies between two elements`(count: Int, low: Int, high: Int) {
-        let estimate = MeanEstimate(medianOf: (0..<count).reversed().map(Double.init))
-        #expect(estimate.mean == Double(count / 2))
-        #expect(estimate.interval == Double(low)...Double(high))
-    }
-
-    /// From 1,075 elements on, 2^-count is too small for a `Double`. The places are exact sums.
-    @Test(arguments: [(1_074, 504, 569), (1_075, 504, 570), (10_000, 4_901, 5_098)])
-    func `the interval of a median holds for large samples`(count: Int, low: Int, high: Int) {
-        let estimate = MeanEstimate(medianOf: (0..<count).map(Double.init))
-        #expect(estimate.interval == Double(low)...Double(high))
-    }
-
-    @Test func `one value that never arrives does not move the median`() {
-        let sample = [1, 2, 3, 4, 5, 6, 7, 8, 9, .infinity]
-        #expect(MeanEstimate(medianOf: sample).interval == 2...9)
-        #expect(MeanEstimate(medianOf: [1, .infinity, .infinity]).mean == nil)
-    }
 }

@@ -49,7 +49,7 @@ struct AdviceTests {
 
     @Test func `defaults that suffice are the answer`() throws {
         let text = try Self.answer(["--node-count", "5"], ["median <= 20s"])
-        #expect(text.hasPrefix("Keep the defaults: they suffice.\n"), "\(text)")
+        #expect(text.hasPrefix("Keep the defaults: they suffice in 2 of 2 runs.\n"), "\(text)")
         #expect(text.contains("ANSWER       gossip_interval 200ms, gossip_nodes 3"))
         for name in ["Consul", "Mimir, Loki", "Alertmanager", "Nomad"] {
             #expect(text.contains(name.padded(to: 12) + " keep the defaults (median "))
@@ -102,7 +102,7 @@ struct AdviceTests {
             ["--node-count", "8"], ["detect <= 20s", "false-deaths <= 0"], under: "pause")
         #expect(text.hasPrefix("Keep the defaults of Consul, Alertmanager: they"), "\(text)")
         #expect(text.contains("ANSWER       probe_interval 1s, suspicion_mult 4\n"))
-        #expect(text.contains("0 false-deaths, 2.00 packets/s, from 2 runs\n"))
+        #expect(text.contains(/0 false-deaths, 2.00 packets.s\n +meets all goals in 2 of 2 runs\n/))
         #expect(text.contains("Alertmanager keep the defaults (detect "))
     }
 

@@ -51,12 +51,26 @@ import Testing
         }
     }
 
+    @Test func aSessionWhoseCommandsChangedTheClusterIsRefused() throws {
+        var history = RunHistory(Scenario())
+        history.advance(to: .zero + .seconds(1))
+        history.apply(.change(.topology(.heap)))
+        let session = Session(
+            scenario: Scenario(), entries: history.entries, end: history.end,
+            digest: history.run.digest)
+        let file = try TemporaryFile(session.json(with: history.run.report).prettyDescription)
+        defer { file.remove() }
+        #expect {
+            try Self.race(file.path, "tree4")
+        } throws: { "\($0)".contains("would leave out the session's commands") }
+    }
+
     @Test func ofASessionOnlyTheScenarioRaces() throws {
         var scenario = Scenario()
         scenario.workload.timeLimit = nil
         var history = RunHistory(scenario)
         history.advance(to: .zero + .seconds(1))
-        history.apply(.change(.topology(.heap)))
+        history.apply(.broadcast(NodeID(3)))
         let session = Session(
             scenario: scenario, entries: history.entries, end: history.end,
             digest: history.run.digest)
@@ -65,9 +79,6 @@ import Testing
         let race = try Self.race(file.path, "tree4")
         #expect(race.a.scenario.topology == .grid)
         #expect(race.a.scenario.workload.timeLimit == .seconds(1))
-        #expect(
-            race.ignoredCommandsNote?.hasSuffix("without the command in '\(file.path)'") == true)
-        #expect(try Self.race("grid", "heap").ignoredCommandsNote == nil)
         #expect {
             try Contenders([file.path, "heap"], program: "race")
         } throws: { error in

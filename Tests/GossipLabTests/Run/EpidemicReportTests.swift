@@ -35,8 +35,8 @@ struct EpidemicReportTests {
         let outcome = try RunLine(parsing: report.line).outcome
         let rounds = Metric.rounds.value(in: outcome)
         #expect(rounds != nil && rounds == report.epidemic.rounds)
-        #expect(try GoalText.parse("reached-share >= 100%")[0].limitRatio(in: [outcome]) <= 1)
-        #expect(try GoalText.parse("rounds <= 3")[0].limitRatio(in: [outcome]) > 1)
+        #expect(try GoalResult(of: GoalText.parse("reached-share >= 100%"), in: [outcome]).isMet)
+        #expect(try !GoalResult(of: GoalText.parse("rounds <= 3"), in: [outcome]).isMet)
     }
 
     @Test(arguments: [

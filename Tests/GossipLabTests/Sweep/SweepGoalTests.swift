@@ -17,7 +17,7 @@ struct SweepGoalTests {
         return plan.combinations.map { combination in
             let outcomes = zip(sweep.runs, sweep.outcomes)
                 .filter { $0.0.topology == combination.topology }.compactMap(\.1)
-            return goals.allSatisfy { $0.limitRatio(in: outcomes) <= 1 }
+            return GoalResult(of: goals, in: outcomes).isMet
         }
     }
 

@@ -81,22 +81,42 @@ import Testing
     static func finished() throws -> ParetoSearch {
         var front = ParetoSearch()
         front.search(for: try #require(NamedScenario.named("memberlist-lan")))
-        front.add(
-            front.remainingRuns.enumerated().map { place, run in
-                let spreading = run.broadcastProtocol
-                let pace = spreading.batching.interval?.inMilliseconds ?? 0
-                let isOwn = place % front.plan.scenarios.count == 0
-                return RunOutcome(seed: run.seed, digest: 0, isValid: true) { metric in
-                    switch metric {
-                    case .messagesPerOperation:
-                        isOwn ? 500 : 1_000 / pace * Double(spreading.rule.fanout ?? 0)
-                    default:
-                        Quantiles<Int>.shares.first { metric == .latency($0) }.map { 4 * pace * $0 }
-                            ?? 1
-                    }
-                }
-            })
+        let own = front.plan.scenarios[0]
+        while front.isSearching {
+            front.add(front.remainingRuns.map { outcome(of: $0, isOwn: $0.seeded(own.seed) == own) })
+        }
         return front
+    }
+
+    private static func outcome(of run: Scenario, isOwn: Bool, slowdown: Double = 1) -> RunOutcome {
+        let spreading = run.broadcastProtocol
+        let pace = spreading.batching.interval?.inMilliseconds ?? 0
+        return RunOutcome(seed: run.seed, digest: 0, isValid: true) { metric in
+            switch metric {
+            case .messagesPerOperation:
+                isOwn ? 500 : 1_000 / pace * Double(spreading.rule.fanout ?? 0)
+            default:
+                Quantiles<Int>.shares.first { metric == .latency($0) }
+                    .map { 4 * pace * $0 * slowdown } ?? 1
+            }
+        }
+    }
+
+    @Test func `Settings that are slower in every tenth run are not the best`() throws {
+        var front = ParetoSearch()
+        front.search(for: try #require(NamedScenario.named("memberlist-lan")))
+        let own = front.plan.scenarios[0]
+        while front.isSearching {
+            let outcomes = front.remainingRuns.map { run in
+                let isOwn = run.seeded(own.seed) == own
+                let isUnlucky = !isOwn && run.seed % 10 == 9
+                return Self.outcome(of: run, isOwn: isOwn, slowdown: isUnlucky ? 1.1 : 1)
+            }
+            front.add(outcomes)
+        }
+        let best = try #require(front.best)
+        #expect(best.name.hasPrefix("gossip_interval 100ms"))
+        #expect(best.noSlowerTally == RunTally(20, of: 20))
     }
 
     @Test func `The best is no slower than the user's own settings, and the cheapest`() throws {

@@ -74,7 +74,7 @@ extension DisseminationRule {
 
         let isDefault = given == GossipSubKeys.dOut.defaultValue
         if isDefault { return nil }
-        return "'--d-out \(given)' runs as \(used): it is at most D/2, and below '--d-low'"
+        return "'--d-out \(given)' is at most \(used) here: at most D/2, and below '--d-low'"
     }
 
     /// Returns a caution if values are too large for the simulation to be realistic.

@@ -1,10 +1,7 @@
 /// A condition that is judged over many runs, as with `--goal`.
 package typealias Goal = Condition
 
-/// The judging of a condition, such as `max <= 500`, over runs with several seeds.
-///
-/// The runs give an *estimate* of each quantity: a typical value, often with a confidence interval.
-/// `limitRatio` says how near the estimates are to meeting the goal.
+/// The parts of a condition, such as `max <= 500`, that a `GoalResult` and its reports need.
 extension Condition {
     /// The metric on the left side.
     package var metric: Metric { quantity.metric }
@@ -23,36 +20,11 @@ extension Condition {
         return relation == .atMost || relation == .below ? limit : nil
     }
 
-    /// Returns a ratio that is at most 1 if the goal is met, and grows with the distance from it.
-    /// It is infinite if a quantity was not measured in every run. For `max <= 500`, a value of 400
-    /// gives 0.8, and a value of 750 gives 1.5.
-    ///
-    /// To guard against favourable seeds, it uses the worse end of the left side's 95 % confidence
-    /// interval, if there is one; with `isOptimistic`, the better end. The relations `=` and `~`
-    /// (within a tenth) use the typical value.
-    package func limitRatio(
-        isOptimistic: Bool = false, estimatedBy estimate: (Quantity) -> MeanEstimate
-    ) -> Double {
-        let left = estimate(quantity)
-        let right =
-            switch bound {
-            case .number(let number): MeanEstimate.exactly(number)
-            case .quantity(let other): estimate(other)
-            }
-        guard let typical = left.typicalValue, let limit = right.typicalValue else {
-            return .infinity
-        }
-
-        // An estimate without an interval, such as that of a single run, is taken as exact.
-        let low = left.interval?.lowerBound ?? typical
-        let high = left.interval?.upperBound ?? typical
-
-        let value: Double =
-            switch relation {
-            case .atMost, .below: isOptimistic ? low : high
-            case .atLeast, .above: isOptimistic ? high : low
-            case .equal, .near: typical
-            }
+    /// Returns a ratio that is at most 1 if a run meets the goal, and grows with the distance from
+    /// it; infinity if a side has no reading. For `max <= 500`, a value of 400 gives 0.8, and a
+    /// value of 750 gives 1.5.
+    package func limitRatio(in run: Readings) -> Double {
+        guard let value = run[quantity], let limit = limit(in: run) else { return .infinity }
 
         // The raw ratio can be wrong at the limit: it is 1 for the unmet `500 < 500`, and NaN for
         // the met `0 <= 0`. So move it to the side of 1 that the relation demands.
@@ -78,11 +50,6 @@ extension Condition {
         // The divisor is the tolerance itself, so that the ratio is 1 at its edge.
         case .near: abs(value - limit) / (abs(limit) / 10)
         }
-    }
-
-    /// Like `limitRatio(isOptimistic:estimatedBy:)`, for the runs with these outcomes.
-    package func limitRatio(in outcomes: [RunOutcome]) -> Double {
-        limitRatio { $0.estimate(in: outcomes) }
     }
 }
 

@@ -13,6 +13,8 @@ struct BackgroundSearches: Sendable {
 
     /// Nil unless the Pareto search is running.
     private var paretoRuns: BackgroundRuns?
+    /// The number of outcomes that `paretoRuns` has yet to deliver.
+    private var pendingParetoRunCount = 0
     /// Nil unless a failure is being shrunk. Releasing a shrinker stops its search.
     private var shrinker: BackgroundShrinker?
     /// The latest minimal failing run that was found, at its start; nil if there is none.
@@ -23,10 +25,15 @@ struct BackgroundSearches: Sendable {
     var isRunning: Bool { isSearchingPareto || isShrinking }
 
     mutating func pollPareto(_ search: inout ParetoSearch) {
-        if search.isSearching && paretoRuns == nil {
-            paretoRuns = BackgroundRuns(search.remainingRuns)
+        let finished = paretoRuns?.takeFinished() ?? []
+        pendingParetoRunCount -= finished.count
+        search.add(finished)
+
+        if search.isSearching, paretoRuns == nil || pendingParetoRunCount == 0 {
+            let runs = search.remainingRuns
+            paretoRuns = BackgroundRuns(runs)
+            pendingParetoRunCount = runs.count
         }
-        search.add(paretoRuns?.takeFinished() ?? [])
         if !search.isSearching { paretoRuns = nil }
     }
 

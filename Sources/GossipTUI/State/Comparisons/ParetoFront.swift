@@ -16,6 +16,9 @@ struct ParetoFront: Hashable {
         let tradeOff: TradeOff
         /// The verdicts on its runs; empty unless they have the load of the challenges.
         let results: [ChallengeResult]
+        /// The runs that are no slower than the user's own settings; nil in a search for the
+        /// challenges.
+        var noSlowerTally: RunTally?
     }
 
     /// The points of the front, by ascending latency.
@@ -37,19 +40,27 @@ struct ParetoFront: Hashable {
             .filter { !frontIndices.contains($0) }
             .map { report.combinations[$0] }
 
+        // The user's own settings are the plan's first combination. They may be off the front.
+        let own = plan.isForChallenge ? nil : report.combinations.first
+        let ownLatency = own?.latencies(by: latencyMetric).decisiveRun(by: \.self)
+
         points = undominated.compactMap { combination in
             guard let position = TradeOff(combination, by: latencyMetric) else { return nil }
             let scenario = combination.scenario
+            let latencies = combination.latencies(by: latencyMetric)
             return Point(
                 scenario: scenario, name: plan.name(of: scenario), label: plan.label(of: scenario),
-                tradeOff: position, results: report.challenges.map(combination.result))
+                tradeOff: position, results: report.challenges.map(combination.result),
+                noSlowerTally: ownLatency.map { limit in
+                    RunTally(latencies.count { $0 <= limit }, of: latencies.count)
+                })
         }
 
         if plan.isForChallenge {
             best = bestForChallenges(among: undominated)
         } else {
-            // The user's own settings are the plan's first combination. They may be off the front.
-            best = cheapest(noSlowerThan: report.combinations.first, by: latencyMetric)
+            // Along the front, the latency rises while the messages fall.
+            best = points.last { $0.noSlowerTally?.isEnough ?? false }
         }
 
         // A combination with a failed or unmeasured run is not drawn.
@@ -66,15 +77,12 @@ struct ParetoFront: Hashable {
             candidates.cheapest(passing: challenges3dAnd3e) ?? candidates.cheapest(passing: only3e)
         return points.first { $0.scenario == winner?.scenario }
     }
+}
 
-    /// Returns the point with the fewest messages that is no slower than `own`.
-    private func cheapest(noSlowerThan own: SweepReport.Combination?, by latencyMetric: Metric)
-        -> Point?
-    {
-        guard let own, let ownPosition = TradeOff(own, by: latencyMetric) else { return nil }
-        // `x` is the latency. Along the front it rises while the messages fall, so the last point
-        // that is fast enough is the cheapest.
-        return points.last { $0.tradeOff.x <= ownPosition.x }
+extension SweepReport.Combination {
+    /// Returns the latency of each run; infinity where there was none to measure.
+    fileprivate func latencies(by metric: Metric) -> [Double] {
+        outcomes.map { metric.value(in: $0) ?? .infinity }
     }
 }
 

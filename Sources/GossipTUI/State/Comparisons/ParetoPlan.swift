@@ -42,6 +42,7 @@ struct ParetoPlan: Hashable {
         if let file = scenario.protocolFile {
             return "compare the settings of \(file.name) with gossip-lab sweep and its --set"
         }
+        if scenario.modelCaveat != nil { return "the model is unreliable for values this large" }
         if scenario.nodeCount == 1 { return "a single node sends no messages" }
         if scenario.nodeCount > largestNodeCount {
             return "a search runs the cluster hundreds of times, which takes too long with more "

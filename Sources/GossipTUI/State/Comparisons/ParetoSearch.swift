@@ -6,11 +6,15 @@ import Engine
 /// This type runs nothing itself: after `search`, the model runs the `remainingRuns` in the
 /// background, and passes their outcomes to `add` in the same order. Each call computes the front
 /// again, so `TradeOffPane` can draw it while the search goes on.
+///
+/// A *survey* runs every combination with a few seeds. The best one may merely have been lucky, so
+/// it is then *confirmed* with more seeds. If it fails, the next best is confirmed.
 struct ParetoSearch: Hashable {
     private(set) var plan = ParetoPlan.challenge
-    /// The outcomes of the runs finished so far: of every combination with the first seed, then of
-    /// every combination with the second seed, and so on.
+    /// The outcomes of the `runs` that are finished, in that order.
     private var outcomes: [RunOutcome] = []
+    /// The combinations that have got more seeds, as indices of the plan's scenarios.
+    private var confirmedIndices: [Int] = []
     private(set) var isSearching = false
     private var front = ParetoFront()
     /// The scenario to which the user has moved the cursor on the front; nil before any move.
@@ -22,21 +26,34 @@ struct ParetoSearch: Hashable {
     var dominatedPoints: [TradeOff] { front.dominatedPositions }
     var best: ParetoFront.Point? { front.best }
 
-    private var runCount: Int { plan.scenarios.count * plan.seedCount }
+    private var surveyRunCount: Int { plan.scenarios.count * plan.seedCount }
 
-    /// The share of the runs that are finished, 0...1.
-    var finishedFraction: Double { Double(outcomes.count) / Double(runCount) }
-
-    /// The runs that are not finished, in the order of `outcomes`.
-    var remainingRuns: [Scenario] {
-        let runs = (0..<UInt64(plan.seedCount)).flatMap { seed in
-            plan.scenarios.map { $0.seeded(seed) }
+    /// The runs that are planned so far. The survey has every combination with the first seed, then
+    /// every combination with the second seed, and so on.
+    private var runs: [(index: Int, seed: Int)] {
+        let survey = (0..<plan.seedCount).flatMap { seed in
+            plan.scenarios.indices.map { (index: $0, seed: seed) }
         }
-        return Array(runs.dropFirst(outcomes.count))
+        let confirmations = confirmedIndices.flatMap { index in
+            (plan.seedCount..<RunTally.usualRunCount).map { (index: index, seed: $0) }
+        }
+        return survey + confirmations
+    }
+
+    private var isComplete: Bool { outcomes.count == runs.count }
+
+    /// The progress, 0...1. The number of confirmations is not known beforehand.
+    var finishedFraction: Double {
+        isComplete ? 1 : min(0.99, Double(outcomes.count) / Double(surveyRunCount))
+    }
+
+    /// The planned runs that are not finished. Once they are, there may be others.
+    var remainingRuns: [Scenario] {
+        runs.dropFirst(outcomes.count).map { plan.scenarios[$0.index].seeded(UInt64($0.seed)) }
     }
 
     /// True if all runs are finished, and none of the combinations can be compared.
-    var hasFailed: Bool { outcomes.count == runCount && front.points.isEmpty }
+    var hasFailed: Bool { front.points.isEmpty && isComplete }
 
     /// True if the searched scenario has the cluster and the load of the challenges, so that the
     /// chart shows their limits.
@@ -59,7 +76,7 @@ struct ParetoSearch: Hashable {
             self.plan = plan
             self.appliedScenario = appliedScenario
         }
-        isSearching = outcomes.count < runCount
+        isSearching = !isComplete
     }
 
     mutating func stop() { isSearching = false }
@@ -78,20 +95,26 @@ struct ParetoSearch: Hashable {
     mutating func add(_ finished: [RunOutcome]) {
         guard !finished.isEmpty else { return }
         outcomes += finished
-        if outcomes.count == runCount { isSearching = false }
-        updateFront(SweepReport(outcomesByCombination()))
+        let combinations = outcomesByCombination()
+        updateFront(SweepReport(combinations))
+        guard isComplete else { return }
+
+        // The user's own settings, which come first, set the limit that the best must keep.
+        let best = combinations.firstIndex { $0.scenario == front.best?.scenario }
+        let deciding = plan.isForChallenge || front.points.isEmpty ? [best] : [0, best]
+        let unconfirmed = deciding.compactMap(\.self).first { !confirmedIndices.contains($0) }
+        if let unconfirmed {
+            confirmedIndices.append(unconfirmed)
+        } else {
+            isSearching = false
+        }
     }
 
-    /// Groups the outcomes by the plan's combinations. With three combinations A, B and C, they
-    /// are in the order A B C A B C …, so those of one combination are three places apart.
+    /// Returns the combinations that have outcomes, in the order of the plan.
     private func outcomesByCombination() -> [SweepReport.Combination] {
-        let combinationCount = plan.scenarios.count
-        let scenariosWithOutcome = plan.scenarios.prefix(outcomes.count)
-        return scenariosWithOutcome.enumerated().map { index, scenario in
-            let ownIndices = stride(from: index, to: outcomes.count, by: combinationCount)
-            return SweepReport.Combination(
-                scenario: scenario, outcomes: ownIndices.map { outcomes[$0] })
-        }
+        var grouped = [[RunOutcome]](repeating: [], count: plan.scenarios.count)
+        for (run, outcome) in zip(runs, outcomes) { grouped[run.index].append(outcome) }
+        return zip(plan.scenarios, grouped).prefix(outcomes.count).map(SweepReport.Combination.init)
     }
 
     mutating func updateFront(_ report: SweepReport) {

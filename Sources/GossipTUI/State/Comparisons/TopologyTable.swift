@@ -20,9 +20,9 @@ struct TopologyTable: Hashable {
     private struct Conditions: Hashable {
         let tableSize: Int
         let seed: UInt64
-        /// The mean latency of a link, in milliseconds, if all links are alike. The next two
+        /// The mean latency of a link, if all links are alike. The next two
         /// settings can make the links differ.
-        let latency: Int
+        let latency: TimeSpan
         let latencyMap: LatencyMap?
         let linkLatencies: LinkLatencies?
         let batchInterval: TimeSpan?
@@ -33,7 +33,7 @@ struct TopologyTable: Hashable {
             tableSize = scenario.topology.baseNodeCount ?? scenario.nodeCount
             seed = scenario.seed
             // If all links are alike, any pair of nodes gives their latency.
-            latency = network.latency(from: NodeID(0), to: NodeID(0)).meanMilliseconds
+            latency = network.latency(from: NodeID(0), to: NodeID(0)).mean
             latencyMap = network.latencyMap
             linkLatencies = network.linkLatencies
             batchInterval = scenario.broadcastProtocol.batching.interval

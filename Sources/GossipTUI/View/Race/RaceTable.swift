@@ -226,6 +226,10 @@ struct RaceTable {
         let isOver = snapshots.allSatisfy { $0.phase == .finished }
         let wording: Wording = isOver ? .finished : .running
 
+        guard snapshots.allSatisfy({ $0.scenario.modelCaveat == nil }) else {
+            return "no verdict: the model is unreliable for values this large"
+        }
+
         // At the start of a run, there are too few samples to tell the messages per operation.
         let canJudge = isOver || snapshots.allSatisfy(hasKnownCost)
         guard canJudge else { return wording.noWinner }

@@ -268,7 +268,18 @@ struct TradeOffPane: Pane {
         let withoutName = progress + findings
         let hasVerdicts = !combination.results.isEmpty
         let dropsName = hasVerdicts && !fits(withName) && fits(withoutName)
-        return .joining((dropsName ? withoutName : withName) + [searchAgainHint], within: columns)
+        let remarks = [Self.runCounts(of: combination), searchAgainHint]
+        return .joining((dropsName ? withoutName : withName) + remarks, within: columns)
+    }
+
+    /// Returns the evidence for a combination: `no slower in 19 of 20 runs`, or `in 20 of 20 runs`
+    /// for the hardest challenge that it passes.
+    private static func runCounts(of combination: ParetoFront.Point) -> StyledText {
+        if let tally = combination.noSlowerTally { return .faint("no slower in \(tally.text)") }
+
+        guard let passed = combination.results.first(where: { $0.overallVerdict == .passed })
+        else { return .empty }
+        return .faint("in \(RunTally(passed.passedCount, of: passed.verdicts.count).text)")
     }
 
     /// Returns the verdicts and their provisos, such as "without partitions", in one piece, so that

@@ -102,7 +102,7 @@ package struct WorkloadSetup: Sendable {
         self.options = options
         nodeCount = scenario.nodeCount
         clientCount = scenario.workload.clientCount ?? scenario.nodeCount
-        latency = .milliseconds(Int64(scenario.network.latency.meanMilliseconds))
+        latency = scenario.network.latency.mean
         // The clients get a stream of their own: the simulation draws the times of their operations
         // from the stream with index 0.
         random = RandomStream(seed: scenario.seed, purpose: .workload, index: 1)
