@@ -82,7 +82,7 @@ import Workloads
         arguments: LongTests.sample(
             [
                 ("3b", []), ("3b --node-count 6 --time-limit 21", []),
-                ("3b -n 5", [.nodeCount(1, required: 5)]),
+                ("3b -n 5,", [.nodeCount(1, required: 5)]),
                 ("3b --rate 2", [.rate(2, required: 10)]),
                 ("3b --recovery 11", [.recovery(.seconds(11), required: .seconds(10))]),
                 ("3b --concurrency 1", [.option("concurrency")]),

@@ -112,12 +112,30 @@ import Workloads
         #expect(plans[0].availability == plans[1].availability)
     }
 
-    @Test func aTypographicDashIsNamed() throws {
-        let words = "-w txn-rw-register --bin /bin/sh --key-count 5 –-nemesis partition"
-        let options = try TestOptions.parse(words.split(separator: " ").map(String.init))
-        #expect(try options.plan().arguments == ["–-nemesis", "partition"])
-        #expect(options.warnings.count == 1)
-        #expect(options.warnings.first?.contains("type '--nemesis'") == true)
+    @Test(arguments: [
+        ("–-nemesis partition", "type '--nemesis'"), ("—rate 5", "type '--rate'"),
+        ("–n a", "type '-n'"), ("--nodes 5", "give '--node-count 5'"),
+        ("-n 3", "give '--node-count 3'"), ("--node-count 3 --nodes a,b", "which has 2 names"),
+    ])
+    func anOptionThatWouldBeLostIsRefused(words: String, answer: String) throws {
+        let options = try TestOptions.parse(
+            ["-wecho", "--bin", "/bin/sh"] + words.split(separator: " ").map(String.init))
+        let error = #expect(throws: ValidationError.self) { try options.plan() }
+        #expect(error?.message.contains(answer) == true, "\(error?.message ?? "")")
+    }
+
+    @Test func repeatedFaultsAddUp() throws {
+        let plan = try plan("--nemesis", "partition", "--nemesis", "duplicate, partition")
+        #expect(plan.scenario.nemesis.families == [.partition, .duplicate])
+    }
+
+    @Test func aCountThatAgreesWithTheNamesChangesNothing() throws {
+        #expect(try plan("--nodes", "a,b", "--node-count", "2").nodeNames == ["a", "b"])
+    }
+
+    @Test func aTestOfOneNodeThatIsCalledByANumberCanBeRepeated() throws {
+        let repeated = try TestOptions.parse(plan("--nodes", "5,").commandLine).plan()
+        #expect(repeated.nodeNames == ["5"])
     }
 
     @Test func anOptionWithoutMeaningIsNamed() throws {

@@ -17,7 +17,7 @@ SLOW = ["flood", "--topology", "star", "--batch-interval", "3s", "--gossip-mode"
 # Options that leave the run that of the challenge, and options that do not.
 HARMLESS = ["--topology total", "--runs 2", "--format json", "--nemesis partition"]
 OPTIONS = [
-    "--nodes 25", "--node-count 1", "--rate 1", "--rate 20", "--time-limit 0.1", "--latency 0",
+    "--nodes 25,", "--node-count 1", "--rate 1", "--rate 20", "--time-limit 0.1", "--latency 0",
     "--nemesis duplicate", "--nemesis partition", "--stress", "--concurrency 1", "--recovery 30",
     "--topology total", "--runs 2", "--format json"]
 
@@ -203,8 +203,8 @@ def test_the_nodes_of_the_article_pass(challenge, preset):
 
 def test_a_number_as_the_name_of_a_node_is_no_cluster():
     ended = challenged("3e", ["--nodes", "25"], SILENT)
-    assert ended.returncode == 2
-    assert "not judged: it needs --node-count 25" in ended.stdout
+    assert (ended.returncode, ended.stdout) == (254, "")
+    assert "give '--node-count 25'" in ended.stderr
 
 
 def test_another_fault_does_not_replace_the_partitions():

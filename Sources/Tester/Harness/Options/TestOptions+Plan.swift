@@ -15,8 +15,12 @@ extension TestOptions {
     /// The numbers that `--concurrency` accepts, in both of its forms: `10` and `10n`.
     private static var concurrencyRange: ClosedRange<Int> { 1...10_000 }
 
+    /// Characters that resemble the `-` of an option, such as the en dash.
+    private static let typographicDashes: Set<Character> = ["‐", "‑", "‒", "–", "—", "―", "−"]
+
     /// Throws a `ValidationError` that says what is wrong and what would be right.
     package func plan() throws -> TestPlan {
+        try checkArgumentsAreNoOptions()
         let challenge = try chosenChallenge()
 
         // The cluster. A graph in a file dictates the number of nodes, whereas a topology such as
@@ -54,6 +58,21 @@ extension TestOptions {
             plan.scenario.seed = suitableSeed
         }
         return plan
+    }
+
+    /// Refuses an option that was copied from a web page, such as `–-nemesis` with an en dash. The
+    /// parser takes it for an argument of the nodes, so the test would run without it.
+    private func checkArgumentsAreNoOptions() throws {
+        for argument in arguments {
+            guard let first = argument.first, Self.typographicDashes.contains(first) else {
+                continue
+            }
+            let name = argument.drop { Self.typographicDashes.contains($0) || $0 == "-" }
+            guard name.first?.isLetter == true else { continue }
+
+            let option = name.count == 1 ? "-\(name)" : "--\(name)"
+            throw ValidationError("'\(argument)' begins with a typographic dash: type '\(option)'.")
+        }
     }
 
     // MARK: Challenge and workload
@@ -140,10 +159,9 @@ extension TestOptions {
     }
 
     private func givenSettings() throws -> GivenSettings {
-        // As in Maelstrom, only the last `--nemesis` counts.
         var settings = [
             topology, topologyFormat, rate, timeLimit, latency, latencyDist, latencyMap,
-            linkLatency, nemesis.last, nemesisInterval, seed, recovery,
+            linkLatency, nemesisInterval, seed, recovery,
         ].compactMap(\.self)
 
         // `--round-trip` is a flag here, but in a scenario it is a setting with the value `on`.
@@ -151,7 +169,7 @@ extension TestOptions {
             let parseRoundTrip = Setting.parser(of: "round-trip")
             settings.append(try parseRoundTrip("on"))
         }
-        return GivenSettings(settings + fault)
+        return GivenSettings(settings + nemesis + fault)
     }
 
     // MARK: Values of single options
@@ -201,29 +219,42 @@ extension TestOptions {
 
     /// Returns the names of the nodes, by the first rule that applies:
     ///
-    /// 1. `--node-count` is given: that many numbered names.
-    /// 2. `--nodes-file`, `--nodes` or `--node` is given: the names in all of them, as in
+    /// 1. `--nodes-file`, `--nodes` or `--node` is given: the names in all of them, as in
     ///    `--nodes a,b -n c`.
-    /// 3. There is a `defaultCount`: that many numbered names.
-    /// 4. Otherwise n1 to n5, as in Maelstrom.
+    /// 2. `--node-count` is given, or there is a `defaultCount`: that many numbered names.
+    /// 3. Otherwise n1 to n5, as in Maelstrom.
     ///
     /// Throws a `ValidationError` if the given names cannot be read or used.
-    func nodeNames(defaultCount: Int?) throws -> [String] {
-        if let nodeCount { return Self.numberedNames(count: nodeCount) }
+    private func nodeNames(defaultCount: Int?) throws -> [String] {
+        if let names = try givenNodeNames() { return names }
+        if let count = nodeCount ?? defaultCount { return Self.numberedNames(count: count) }
+        return ["n1", "n2", "n3", "n4", "n5"]
+    }
 
+    private func givenNodeNames() throws -> [String]? {
         // As in Maelstrom, the file comes first, then `--nodes`, and then each `--node`. Each list
         // is a text such as `a,b` or `x y`.
         var lists = try listsInNodesFile()
         if let nodes { lists.append(nodes) }
         lists += node
-        if !lists.isEmpty {
-            let names = lists.flatMap(\.listItems)
-            try Self.checkNodeNames(names)
-            return names
-        }
+        guard !lists.isEmpty else { return nil }
 
-        if let defaultCount { return Self.numberedNames(count: defaultCount) }
-        return ["n1", "n2", "n3", "n4", "n5"]
+        let names = lists.flatMap(\.listItems)
+        try Self.checkNodeNames(names)
+
+        // `--nodes 5` is probably meant as a count. A comma shows that it is a list of names.
+        let hasComma = lists.contains { $0.contains(",") }
+        if names.count == 1, !hasComma, let number = Int(digits: names[0][...]) {
+            throw ValidationError(
+                "the list of nodes has only the name '\(names[0])': give '--node-count \(number)' "
+                    + "in its place, or '--nodes \(names[0]),' for one node of that name.")
+        }
+        if let nodeCount, nodeCount != names.count {
+            throw ValidationError(
+                "'--node-count \(nodeCount)' contradicts the list of nodes, which has "
+                    + "\(names.count.withNoun("name")): leave one of them out.")
+        }
+        return names
     }
 
     private static func numberedNames(count: Int) -> [String] {

@@ -12,7 +12,7 @@ import Workloads
 /// This file only declares them, and only the parser sets them. A property's name is that of its
 /// option: `nodeCount` is `--node-count`. It is nil, false or empty unless the option is given.
 /// `+Plan` checks the options against each other, and combines them into a `TestPlan`. `+Program`
-/// finds the program to run, and `+Warnings` the options that may not do what the user expects.
+/// finds the program to run, and `+Warnings` the options that have no use in this test.
 ///
 /// The short forms such as `@Option(text:)` are declared in `Option+Optional.swift`.
 package struct TestOptions: ParsableArguments {
@@ -132,7 +132,8 @@ package struct TestOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "Random faults: partition, kill, pause, and ours: loss, duplicate, clog.",
+            "Random faults: partition, kill, pause, and ours: loss, duplicate, clog; may be "
+                + "repeated.",
             valueName: "list"),
         transform: { list in
             // As for Maelstrom, a list may have spaces and repetitions: 'kill, partition,kill'.

@@ -65,7 +65,10 @@ extension TestPlan {
     /// `--node-count 3`, or `--nodes a,b,c` for other names than `n0`, `n1`, `n2`.
     private var nodeWords: [String] {
         if hasNumberedNodes { return ["--node-count", "\(nodeNames.count)"] }
-        return ["--nodes", nodeNames.joined(separator: ",")]
+
+        // Without a comma, a lone name such as `5` would be refused as a count.
+        let ending = nodeNames.count == 1 ? "," : ""
+        return ["--nodes", nodeNames.joined(separator: ",") + ending]
     }
 
     private var scenarioWords: [String] {
