@@ -257,6 +257,21 @@ import Testing
         #expect(findings.notes.first?.hasPrefix("Reads of null after a successful write") ?? false)
     }
 
+    /// The write has no reply, so only the reads show when it took effect.
+    @Test(arguments: [("1", "null", false), ("null", "1", true), ("null", "null", true)])
+    func aStaleReadOfNullIsNotCalledLinearizable(first: String, second: String, isRight: Bool)
+        throws
+    {
+        let entries = """
+            [0,"invoke","write",[5,1]],[1,"invoke","read",[5,null]],[1,"ok","read",[5,\(first)]],
+            [1,"invoke","read",[5,null]],[1,"ok","read",[5,\(second)]]
+            """
+        let findings = VerdictTests.findings(on: try Self.history(entries), RegisterChecker())
+        #expect(findings.validity == .valid)
+        #expect(findings.reason.contains("linearizable") == isRight)
+        #expect((findings.defect == nil) == isRight)
+    }
+
     @Test func aValueBeforeAnyWriteIsTheFirstOne() throws {
         let entries = #"""
             [0,"invoke","read",null],[0,"ok","read",0],[1,"invoke","cas",[0,3]],

@@ -27,6 +27,11 @@ import Testing
         #expect(try Self.summary(Self.entries.joined(separator: "\n")) == Self.expected)
     }
 
+    @Test func aNumberMayHaveAPlus() throws {
+        let entry = "{:type :invoke, :process +2, :f :write, :value [+3 +0 +7N +1.5 + +a]}"
+        #expect(try Self.summary(entry) == [#"2 write 0 - open [3,0,7,1.5,"+","+a"]"#])
+    }
+
     @Test func aVectorMayHoldAllOperations() throws {
         let text = "; a history\n[" + Self.entries.joined(separator: "\n ") + "]\n"
         #expect(try Self.summary(text) == Self.expected)

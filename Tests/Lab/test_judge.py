@@ -153,6 +153,26 @@ def test_a_file_of_histories_is_not_all_judged():
     assert ended.returncode == 2
 
 
+@pytest.mark.parametrize("history, function", [
+    ([[0, "invoke", "write", [7, 1]], [0, "info", "write", [7, 1]]], "write"),
+    ([[0, "invoke", "write", [7, 1]], [0, "ok", "write", [7, 1]], [0, "invoke", "read", [7, None]]],
+     "read")])
+def test_a_request_that_never_succeeds_passes_in_no_format(history, function):
+    reason = f"no {function} ever succeeded"
+    line = run("judge", "-", input=json.dumps({"workload": "lin-kv", "history": history}))
+    assert (line.returncode, json.loads(line.stdout)["unjudged"]) == (2, reason)
+    single = run("judge", "-", "-w", "lin-kv", input="\n".join(map(json.dumps, history)))
+    assert single.returncode == 1 and reason in single.stdout
+
+
+def test_a_file_of_histories_cannot_be_explained():
+    line = json.dumps({"id": "a", "workload": "lin-kv", "history": [
+        [0, "invoke", "write", [7, 1]], [0, "ok", "write", [7, 1]]]})
+    ended = run("judge", "-", "--explain", "7", input=line)
+    assert (ended.returncode, ended.stdout) == (254, "")
+    assert "'--explain 7' needs a single history" in ended.stderr
+
+
 def test_registers_may_begin_with_a_value():
     history = entries("read", 0) + entries("cas", "[0 3]") + entries("read", 3)
     first = run("judge", "-", "-w", "lin-kv", input=history)
@@ -167,7 +187,7 @@ def test_linearizable_keys_show_a_stale_read():
     history = entries("txn", "[[:w 1 1]]", "[[:w 1 2]]", "[[:r 1 1]]").replace(
         "process 0, :f :txn, :value [[:r", "process 2, :f :txn, :value [[:r")
     plain = output("judge", "-", "-w", "txn-rw-register", input=history)
-    assert plain.startswith("VALID        no anomaly found in 3 transactions")
+    assert plain.startswith("VALID        Maelstrom accepts 3 transactions, but overlooks")
     assert "process 2 read 1 from key 1 after 2 had been written" in " ".join(plain.split())
     strict = run("judge", "-", "-w", "txn-rw-register", "--linearizable-keys", input=history)
     assert strict.returncode == 1

@@ -27,17 +27,22 @@ extension HistoryCheck {
     ///     {"id":"a","verdict":{"valid":true}}
     ///     {"id":"b","verdict":{"read-committed":{"valid":true},"serializable":{"valid":true}}}
     ///
-    /// The line of an unjudged history keeps "valid" and adds the reason, but the returned validity
-    /// is unknown.
+    /// That verdict is the checker's alone, and a checker accepts requests that never succeed. If
+    /// it had no reply to check for some type of request, the line keeps "valid" and adds the
+    /// reason, but the returned validity is unknown.
     func verdictLine(id: JSONValue) -> (json: JSONValue, validity: Validity) {
         let (verdictJSON, validity) = maelstromVerdict()
         var line: JSONObject = ["id": id, "verdict": verdictJSON]
 
-        if validity == .valid, let unjudgedReason {
-            line["unjudged"] = .string(unjudgedReason)
+        if validity == .valid, let reason = unjudgedReason ?? missingSuccessReason {
+            line["unjudged"] = .string(reason)
             return (.object(line), .unknown)
         }
         return (.object(line), validity)
+    }
+
+    private var missingSuccessReason: String? {
+        judge.typesWithoutSuccess.first.map { "no \($0) ever succeeded" }
     }
 
     private func maelstromVerdict() -> (json: JSONValue, validity: Validity) {

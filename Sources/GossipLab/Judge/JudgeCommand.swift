@@ -151,8 +151,9 @@ struct JudgeCommand: ParsableCommand {
         -> Validity
     {
         if let explain {
-            StandardError.writeLine(
-                "Note: '--explain \(explain)' has no effect on a file with a history in each line.")
+            throw InputFailure(
+                "'--explain \(explain)' needs a single history in EDN or as JSON operations, and "
+                    + "'\(file.path)' has a history in each line: leave the option out.")
         }
 
         var options = WorkloadOptions()

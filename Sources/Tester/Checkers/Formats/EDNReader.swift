@@ -235,9 +235,17 @@ struct EDNReader {
     /// The number of digits that always fit in an `Int`.
     private static var safeDigitCount: Int { 18 }
 
+    private var isAtNumberWithPlus: Bool {
+        guard position + 1 < bytes.count, bytes[position] == UInt8(ascii: "+") else { return false }
+        return (UInt8(ascii: "0")...UInt8(ascii: "9")).contains(bytes[position + 1])
+    }
+
     /// Reads a *word*, a run of bytes up to the next delimiter. It is a number, a keyword, a symbol
     /// or a constant: `-3`, `:read`, `eq`, `nil`.
     private mutating func readWord() -> JSONValue {
+        // EDN allows a plus before a number, and JSON does not.
+        if isAtNumberWithPlus { position += 1 }
+
         let start = position
         var looksLikeInteger = true
         while position < bytes.count, !Self.isDelimiter(bytes[position]) {

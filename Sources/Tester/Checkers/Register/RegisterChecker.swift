@@ -78,11 +78,13 @@ package struct RegisterChecker: HistoryChecker {
         // Only the first key that fails, and the first that cannot be checked, are explained.
         var anomaly: Anomaly?
         var obstacle: String?
+        var keyWithStaleNull: JSONValue?
         for (key, history) in zip(keys.values, histories) {
             let validity: Validity
             switch Linearization.check(history.constraints, from: initialValues(of: history)) {
             case .possible:
                 validity = .valid
+                if keyWithStaleNull == nil, hasStaleNullRead(history) { keyWithStaleNull = key }
             case .impossible(let failedIndex):
                 validity = .invalid
                 failedKeys.append(key)
@@ -97,10 +99,7 @@ package struct RegisterChecker: HistoryChecker {
 
         var findings = verdict(anomaly: anomaly, obstacle: obstacle)
         findings.results = ["results": .object(results), "failures": .array(failedKeys)]
-        if let note = noteOnNullReads {
-            findings.notes = [note]
-            findings.defect = "a read returned null after a successful write"
-        }
+        if let keyWithStaleNull { addStaleNullRead(ofKey: keyWithStaleNull, to: &findings) }
         return findings
     }
 
@@ -118,12 +117,33 @@ package struct RegisterChecker: HistoryChecker {
         return Findings(.valid, reason: "\(subject) is linearizable")
     }
 
-    /// The note on reads of null after a successful write; nil if there are none. They do not
-    /// change the verdict, because Maelstrom accepts a read of null at any time.
-    private var noteOnNullReads: String? {
-        guard let key = histories.firstIndex(where: \.hasNullReadAfterWrite) else { return nil }
-        return "Reads of null after a successful write pass in Maelstrom, such as those of key "
-            + "\(keys.values[key]). A node must return the value."
+    // MARK: Reads of null
+
+    /// Returns true if `history` passes only because Maelstrom accepts a read of null at any time.
+    private func hasStaleNullRead(_ history: RegisterHistory) -> Bool {
+        guard history.constraints.contains(where: \.readsNull) else { return false }
+
+        // Under an unused number, null is a value like any other.
+        let unusedValue = Int32(values.values.count)
+        func strict(_ value: Int32) -> Int32 { value == Self.nullValue ? unusedValue : value }
+
+        let constraints = history.constraints.map { $0.mappingValues(strict) }
+        let starts = Set(initialValues(of: history).map(strict))
+        if case .impossible = Linearization.check(constraints, from: starts) { return true }
+        return false
+    }
+
+    /// Keeps Maelstrom's verdict, but takes back the claim that all keys are linearizable.
+    private func addStaleNullRead(ofKey key: JSONValue, to findings: inout Findings) {
+        let subject = key == .null ? "the register" : "key \(key)"
+        if findings.validity == .valid {
+            findings.reason = "Maelstrom accepts it, but \(subject) had a stale read of null"
+        }
+        findings.notes = [
+            "Reads of null after a successful write pass in Maelstrom, such as those of "
+                + "\(subject). A node must return the value."
+        ]
+        findings.defect = "a read returned null after a successful write"
     }
 
     // MARK: Initial values

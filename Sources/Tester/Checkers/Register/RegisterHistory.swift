@@ -59,16 +59,4 @@ struct RegisterHistory: Sendable {
         if isRuledOut { return nil }
         return observed
     }
-
-    /// True if a read that began after a successful write or cas returned null.
-    var hasNullReadAfterWrite: Bool {
-        let writes = operations.filter { $0.function != "read" && $0.outcome == .ok }
-        guard let firstWriteEnd = writes.compactMap({ $0.end?.index }).min() else { return false }
-
-        return operations.contains { operation in
-            guard operation.function == "read", operation.outcome == .ok else { return false }
-            let valueRead = operation.keyAndArgument.argument
-            return valueRead == .null && operation.begin.index > firstWriteEnd
-        }
-    }
 }

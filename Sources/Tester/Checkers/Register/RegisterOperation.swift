@@ -34,6 +34,20 @@ struct RegisterOperation: Sendable {
         }
     }
 
+    var readsNull: Bool { action == .read(Self.nullValue) }
+
+    /// Returns the same operation with `transform` applied to its values.
+    func mappingValues(_ transform: (Int32) -> Int32) -> RegisterOperation {
+        let mapped: Action =
+            switch action {
+            case .read(let value): .read(transform(value))
+            case .write(let value): .write(transform(value))
+            case .cas(let from, let to): .cas(transform(from), transform(to))
+            }
+        return RegisterOperation(
+            action: mapped, invocationIndex: invocationIndex, completionIndex: completionIndex)
+    }
+
     /// Returns the register's value after the operation; nil if the operation cannot take effect
     /// while the register holds `current`.
     func resultingValue(from current: Int32) -> Int32? {

@@ -95,6 +95,10 @@ package struct TransactionChecker: HistoryChecker {
             findings.notes += overlooked
             let modelDefect = overlooked.isEmpty ? nil : "the consistency model forbids a read"
             findings.defect = defect ?? modelDefect
+            if !findings.notes.isEmpty {
+                let transactions = log.transactions.count.withNoun("transaction")
+                findings.reason = "Maelstrom accepts \(transactions), but overlooks a mistake"
+            }
             return findings
         }
     }

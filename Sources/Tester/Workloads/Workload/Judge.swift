@@ -103,6 +103,11 @@ package struct Judge: Sendable {
         total.add(operation.outcome)
     }
 
+    /// The types of requests that have never succeeded. Unlike a verdict, this runs no checker.
+    package var typesWithoutSuccess: [String] {
+        countsByType.filter { !$0.counts.hasSuccess(for: $0.type) }.map(\.type)
+    }
+
     /// Returns the verdict on everything so far.
     ///
     /// - Parameters:
@@ -118,7 +123,7 @@ package struct Judge: Sendable {
             obstacle.map { Findings.unknown(because: $0) } ?? findings(isPartial: isPartial)
         return Verdict(
             findings: findings, countsByType: countsByType, total: total,
-            requiredAvailability: availability)
+            typesWithoutSuccess: typesWithoutSuccess, requiredAvailability: availability)
     }
 
     /// Returns the checker's findings. If the final reads are missing, it drops the anomalies that

@@ -12,16 +12,13 @@ package struct Verdict: Sendable {
     package var findings: Findings
     package let countsByType: [(type: String, counts: OperationCounts)]
     package let total: OperationCounts
+    /// The types of requests that never succeeded. Any such type makes a run invalid.
+    package let typesWithoutSuccess: [String]
     /// The share of operations that must succeed; nil if there is no requirement.
     package let requiredAvailability: Double?
 
     /// The share of operations that succeeded; 1 if there were none.
     package var okShare: Double { total.all == 0 ? 1 : Double(total.ok) / Double(total.all) }
-
-    /// The types of requests that never succeeded. Any such type makes a run invalid.
-    package var typesWithoutSuccess: [String] {
-        countsByType.filter { !$0.counts.hasSuccess(for: $0.type) }.map(\.type)
-    }
 
     package var isAvailable: Bool {
         guard let requiredAvailability else { return true }
@@ -93,5 +90,5 @@ package struct OperationCounts: Hashable, Sendable {
 
     /// Returns true if any operation succeeded, or if `type` is `crash`: the deliberate crash of a
     /// client in the workload `kafka`, which never succeeds.
-    fileprivate func hasSuccess(for type: String) -> Bool { ok > 0 || type == "crash" }
+    func hasSuccess(for type: String) -> Bool { ok > 0 || type == "crash" }
 }
