@@ -22,10 +22,8 @@ enum WorkerPool {
         var thread = kit_current_thread()
     }
 
-    private static let coreCount = sysconf(Int32(_SC_NPROCESSORS_ONLN))
-
     /// With this many processes, a new process replaces one without nodes, if there is any.
-    private static var softLimit: Int { 2 * coreCount + 4 }
+    private static var softLimit: Int { 2 * Processors.usableCount + 4 }
 
     /// The processes, the oldest first.
     private static let entries: Mutex<[Entry]> = {
@@ -63,7 +61,7 @@ enum WorkerPool {
 
         if let own = usable.first(where: { entries[$0].thread == thread }) { return own }
         if let idle = usable.first(where: { !entries[$0].worker.hasNodes }) { return idle }
-        return usable.count > coreCount ? usable.first : nil
+        return usable.count > Processors.usableCount ? usable.first : nil
     }
 
     /// Adds a process. At the `softLimit`, the oldest process without nodes ends, such as one that

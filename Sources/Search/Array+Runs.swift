@@ -29,10 +29,14 @@ extension Array {
         let chunkStarts = [Int](stride(from: 0, to: count, by: chunkSize))
 
         let resultsByChunk = Mutex<[Int: [Result]]>([:])
-        DispatchQueue.performInParallel(iterations: chunkStarts.count) { chunk in
-            let elements = self[chunkStarts[chunk]...].prefix(chunkSize)
-            let results = elements.map(transform)
-            resultsByChunk.withLock { $0[chunk] = results }
+        let remainingChunks = Mutex(chunkStarts.indices)
+        let workerCount = Swift.min(chunkStarts.count, Processors.usableCount)
+        DispatchQueue.performInParallel(iterations: workerCount) { _ in
+            while let chunk = remainingChunks.withLock({ $0.popFirst() }) {
+                let elements = self[chunkStarts[chunk]...].prefix(chunkSize)
+                let results = elements.map(transform)
+                resultsByChunk.withLock { $0[chunk] = results }
+            }
         }
 
         return resultsByChunk.withLock { results in

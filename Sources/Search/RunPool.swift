@@ -68,8 +68,6 @@ package struct RunPool: Sendable {
         }
     }
 
-    private static var maxWorkerCount: Int { 1_024 }
-
     /// The scenarios to run; each must have a time limit.
     private let scenarios: [Scenario]
     private let workerCount: Int?
@@ -108,8 +106,7 @@ package struct RunPool: Sendable {
             return !hasFailed && shouldContinue(currentProgress)
         }
 
-        // `performInParallel` runs no more of the workers at a time than there are cores.
-        let workerCount = min(workerCount ?? .max, scenarios.count, Self.maxWorkerCount)
+        let workerCount = min(workerCount ?? .max, scenarios.count, Processors.usableCount)
         DispatchQueue.performInParallel(iterations: workerCount) { _ in
             while isActive(), let index = state.withLock({ $0.takeNext(of: scenarios.count) }) {
                 let report = Experiment(scenarios[index]).run { progress in

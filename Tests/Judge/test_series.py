@@ -2,6 +2,7 @@
 
 import json
 import os
+import pathlib
 import shlex
 import signal
 import subprocess
@@ -12,6 +13,7 @@ import pytest
 
 from judge import command, run
 from programs import LABORATORY, PATIENCE
+from programs import NODE as OUR_NODE
 
 
 def series(mistake, *options):
@@ -19,6 +21,33 @@ def series(mistake, *options):
         "echo", "--time-limit", "1", "--format", "json", *options, mistake=mistake)
     ended = run(*words)
     return ended.returncode, json.loads(ended.stdout)
+
+
+# Notes, whenever it starts, how many of its kind are alive.
+COUNTING_NODE = """\
+#!/bin/sh
+echo $$ >> "$1/pids"
+for pid in $(cat "$1/pids"); do [ -d "/proc/$pid" ] && printf + >> "$1/alive"; done
+echo >> "$1/alive"
+exec "$2"
+"""
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="needs an affinity mask and virtual time")
+@pytest.mark.parametrize("limit", ["affinity", "Slurm"])
+def test_one_allowed_core_makes_one_run_at_a_time(limit):
+    node = pathlib.Path("node.sh")
+    node.write_text(COUNTING_NODE)
+    node.chmod(0o755)
+    if limit == "affinity":
+        prefix = ["taskset", "-c", str(min(os.sched_getaffinity(0)))]
+    else:
+        prefix = ["env", "SLURM_CPUS_PER_TASK=1"]
+    ended = run(
+        *prefix, LABORATORY, "test", "--challenge", "3a", "--seed", "1", "--runs", "4",
+        "--bin", "./node.sh", "--", os.getcwd(), OUR_NODE)
+    assert ended.returncode == 0, ended
+    assert pathlib.Path("alive").read_text().split() == ["+"] * 4
 
 
 def test_all_runs_of_a_right_node_are_valid():

@@ -22,7 +22,7 @@ extension SweepCommand {
 
         var work = try SweepWork(self, plan: plan)
         work.sweep.quantities = criteria.requiredQuantities
-        work.sweep.workerCount = workerCount
+        work.sweep.workerCount = parallel
         if !listJobs {
             let runs = work.sweep.runs
             QuickBuild.relaunchOptimized(
@@ -80,19 +80,6 @@ extension SweepCommand {
     }
 
     // MARK: Making the runs
-
-    /// The maximum number of runs at a time; nil for one per core.
-    private var workerCount: Int? {
-        if let parallel { return parallel }
-
-        // The job scheduler Slurm does not always confine a task to the cores that it has granted.
-        for variable in ["SLURM_CPUS_PER_TASK", "SLURM_CPUS_ON_NODE"] {
-            if let text = Environment.value(of: variable), let count = Int(text), count > 0 {
-                return count
-            }
-        }
-        return nil
-    }
 
     /// Executes the missing runs. Stops early after Ctrl-C, or if another program changes the file.
     private func makeRuns(of work: inout SweepWork) throws {

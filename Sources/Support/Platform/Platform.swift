@@ -1,8 +1,8 @@
 // The C library of the system, under one name.
 //
-// This is the entry to the module `Platform`, which declares no types. A file that imports it gets
-// Glibc, Musl or Darwin, and needs no conditional import of its own. Read
-// `DispatchQueue+SignalStack.swift` next: it runs work on threads that can handle a stack overflow.
+// This is the entry to the module `Platform`. A file that imports it gets Glibc, Musl or Darwin,
+// and needs no conditional import of its own. Read `DispatchQueue+SignalStack.swift` next: it runs
+// work on threads that can handle a stack overflow.
 
 #if canImport(Glibc)
     @_exported public import Glibc

@@ -57,8 +57,6 @@ package final class TestPool: Sendable {
         }
     }
 
-    private static let processorCount = max(1, sysconf(Int32(_SC_NPROCESSORS_ONLN)))
-
     private let store: String
     private let mustPass: Bool
     /// Has one slot per CPU, which a run holds until its nodes are ready; nil for no limit.
@@ -74,7 +72,7 @@ package final class TestPool: Sendable {
     package init(storingIn store: String, mustPass: Bool = false, staggersStarts: Bool = false) {
         self.store = store
         self.mustPass = mustPass
-        startSlots = staggersStarts ? DispatchSemaphore(value: Self.processorCount) : nil
+        startSlots = staggersStarts ? DispatchSemaphore(value: Processors.usableCount) : nil
     }
 
     package var counts: (finished: Int, failed: Int) {
@@ -114,8 +112,8 @@ package final class TestPool: Sendable {
 
         // Low-priority runs leave one CPU for the user.
         let isLowPriority = plans.first?.isLowPriority ?? false
-        let usableProcessorCount = max(1, Self.processorCount - (isLowPriority ? 1 : 0))
-        let workerCount = isVirtualTime ? min(usableProcessorCount, plans.count) : plans.count
+        let coreCount = max(1, Processors.usableCount - (isLowPriority ? 1 : 0))
+        let workerCount = isVirtualTime ? min(coreCount, plans.count) : plans.count
         for worker in 0..<workerCount {
             batch.startThread(named: "run \(worker)") {
                 self.work(through: batch, isVirtualTime: isVirtualTime)
