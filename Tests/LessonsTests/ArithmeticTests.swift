@@ -44,6 +44,13 @@ import Testing
         #expect(mistakes.count == 1 && mistakes[0].contains(expected), "\(mistakes)")
     }
 
+    @Test(arguments: [(75, true), (76, false)])
+    func `The length of arithmetic is counted in characters`(termCount: Int, fits: Bool) {
+        let sum = Array(repeating: "1µs", count: termCount).joined(separator: "+")
+        let mistakes = Example.mistakes(in: Example.source("\(Self.flood)\ncheck: max > \(sum)"))
+        #expect(mistakes.map { $0.contains("at most 300 characters") } == (fits ? [] : [true]))
+    }
+
     @Test func `No name of a metric is taken for arithmetic`() throws {
         for metric in Metric.all { #expect(try Quantity(parsing: metric.name) == Quantity(metric)) }
     }

@@ -144,7 +144,7 @@ import Text
             "11: this text takes 5 lines at 80x24: shorten it to 4"
         ),
         ("soon", String(repeating: "word ", count: 16), "8: this text takes 2 lines"),
-        ("Watch.", String(repeating: "x", count: 77), "6: this text has a line of 77 characters"),
+        ("Watch.", String(repeating: "x", count: 77), "6: this text has a line of 77 columns"),
         ("Watch.", "", "2: the chapter has no text"),
     ])
     func `A mistake in the text has its line`(old: String, new: String, expected: String) {

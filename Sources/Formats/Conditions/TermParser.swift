@@ -16,7 +16,7 @@ import Text
 /// Names may contain the characters of operators. A hyphen before a letter belongs to the name, as
 /// do the slash of `msgs/op` and the whole name of a cluster, such as `push-pull`.
 struct TermParser {
-    /// The limit on the bytes of a term with parentheses or operators, which bounds its nesting.
+    /// The most characters in a term with parentheses or operators, which bounds its nesting.
     private static let maxLength = 300
     private static let asciiOperators: [Character: Character] = [
         "×": "*", "·": "*", "÷": "/", "−": "-",
@@ -37,7 +37,7 @@ struct TermParser {
         -> Term
     {
         let text = text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-        guard text.utf8.count <= maxLength || !text.contains(where: isOperator) else {
+        guard text.count <= maxLength || !text.contains(where: isOperator) else {
             throw ValidationError("arithmetic has at most \(maxLength) characters: shorten it")
         }
 

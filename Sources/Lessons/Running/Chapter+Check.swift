@@ -145,7 +145,7 @@ extension Chapter {
         }
         if title.displayWidth > Self.titleColumns {
             mistakes.append(
-                LessonError(line: line, "shorten the title to \(Self.titleColumns) characters"))
+                LessonError(line: line, "shorten the title to \(Self.titleColumns) columns"))
         }
         return mistakes
     }
@@ -156,7 +156,7 @@ extension Chapter {
         let lines = text.lines(width: room.columns, readings(for: text, in: result))
 
         if lines.count > room.rows {
-            let advice = "shorten it to \(room.rows.withNoun("line")) of \(room.columns) characters"
+            let advice = "shorten it to \(room.rows.withNoun("line")) of \(room.columns) columns"
             return LessonError(
                 line: text.line, "this text takes \(lines.count) lines at 80x24: \(advice)")
         }
@@ -164,7 +164,7 @@ extension Chapter {
         let width = lines.map(\.displayWidth).max() ?? 0
         guard width > room.columns else { return nil }
         let limit = "at 80x24 there is room for \(room.columns)"
-        return LessonError(line: text.line, "this text has a line of \(width) characters: \(limit)")
+        return LessonError(line: text.line, "this text has a line of \(width) columns: \(limit)")
     }
 
     // MARK: Times
