@@ -237,13 +237,26 @@ def test_a_replay_names_both_versions_of_python(folder):
     refusal("replay", "other", "--protocol", "p.py", says=["Python 3.0", f"Python {version}"])
 
 
-@pytest.mark.parametrize("statement, part", [
-    ("self.fanout = 2", "hides the setting fanout=1"), ("self.all = {object()}", "self.all holds"),
-])
-def test_a_likely_mistake_gets_one_warning(statement, part):
+def test_a_set_without_a_fixed_order_gets_one_warning():
+    write("def on_start(self): self.all = {object()}")
+    (line,) = printed(*PAIR)
+    assert "self.all holds" in line
+
+
+@pytest.mark.parametrize("statement", [
+    "self.fanout = 2", "self.fanout, self.x = 2, 0", "self.fanout = 2; self.fanout += 1",
+    "setattr(self, 'fanout', 2)"])
+def test_a_setting_that_a_field_hides_is_refused(statement):
     write(f"fanout = 2\ndef on_start(self): {statement}")
-    (line,) = printed(*PAIR, "--fanout", "1")
-    assert part in line
+    refusal("run", *PAIR, "--fanout", "1", says=["hides the setting fanout=1"])
+    refusal("sweep", *PAIR, "--set", "fanout=1,4", "--runs", "1", "--format", "text",
+            says=["hides the setting"])
+
+
+@pytest.mark.parametrize("statement", ["self.fanout *= 3", "self.fanout = self.fanout + 2"])
+def test_a_node_may_adjust_a_setting(statement):
+    write(f"fanout = 2\ndef on_start(self): {statement}; print(self.fanout)")
+    assert printed(*PAIR, "--fanout", "1") == ["3", "3"]
 
 
 # Recorded numbers.

@@ -1,4 +1,4 @@
-"""A protocol file's data keeps its meaning or gets a warning, and side effects happen once."""
+"""A protocol file's data keeps its meaning or is told otherwise, and side effects happen once."""
 
 import json
 import pathlib
@@ -34,11 +34,9 @@ def screen(*words):
     [
         ("self.send(0, 'x', counts=[collections.Counter()])", "Counter in counts="),
         ("self.send(0, 'x', last=collections.deque(maxlen=3))", "deque in last="),
-        ("self.all = np.zeros((2, 2)); self.mine = self.all[0]", "self.mine holds a view"),
         ("self.open = {1: {}}; self.after(1, 'x', self.open[1])", "copy of data in self.open"),
         ("self.random.seed(7)", "seed() lasts"),
         ("np.random.seed(7)", "seed() lasts"),
-        ("random.Random()", "Random() without a seed"),
     ],
 )
 def test_a_change_of_meaning_gets_one_warning(statement, part):
@@ -46,6 +44,18 @@ def test_a_change_of_meaning_gets_one_warning(statement, part):
     (line,) = printed(*PAIR)
     assert part in line
     assert part in screen(*PAIR).stderr
+
+
+@pytest.mark.parametrize(
+    "statement, part",
+    [
+        ("self.all = np.zeros((2, 2)); self.mine = self.all[0]", "self.mine holds a view"),
+        ("random.Random()", "Random() without a seed"),
+    ],
+)
+def test_code_whose_run_would_be_wrong_is_refused(statement, part):
+    starting_with(statement)
+    refusal("run", *PAIR, says=[part])
 
 
 @pytest.mark.parametrize(
@@ -64,30 +74,34 @@ def test_harmless_code_gets_no_warning(statement):
     assert printed(*PAIR) == []
 
 
-@pytest.mark.parametrize(
-    "timer, expected",
-    [("'x'", "stops"), ("self.policy", "1.0 stops"), ("'x'.lower()", "on_stop does not run")],
-)
-def test_on_stop_runs_or_says_why_not(timer, expected):
+def stopping_with(timer):
     write(f"""
 policy = "stop"
 def on_start(self): self.after(1, {timer})
 def on_x(self): pass
 def on_stop(self): print(self.now, "stops")
 """)
+
+
+@pytest.mark.parametrize("timer, expected", [("'x'", "stops"), ("self.policy", "1.0 stops")])
+def test_on_stop_runs_at_the_end_or_for_its_timer(timer, expected):
+    stopping_with(timer)
     (line,) = printed(*IDLE, "--node-count", "1")
     assert expected in line
 
 
-def test_a_stop_timer_that_is_set_through_an_alias_fires_once():
+def test_an_on_stop_that_may_be_either_is_refused():
+    stopping_with("'x'.lower()")
+    refusal("run", *PAIR, says=["on_stop may be for the end of the run, or for a timer"])
+
     body = "def on_start(self): later = self.after; later(1, S)\ndef on_stop(self): print(self.now)"
     write(body, head="S = 'stop'")
-    assert printed(*PAIR)[1:] == ["1.0", "1.0"]
+    refusal("run", *PAIR, says=["give after() its names as literals"])
 
 
-def test_a_change_of_a_cached_array_gets_a_warning():
+def test_a_change_of_a_cached_array_is_refused():
     starting_with("zeros()[0] += 1", f"{HEAD}\n@functools.cache\ndef zeros(): return np.zeros(2)")
-    assert "a result of zeros() has changed" in printed(*PAIR)[0]
+    refusal("run", *PAIR, says=["a result of zeros() has changed"])
 
 
 def test_numbers_of_any_size_arrive_unchanged():
@@ -115,8 +129,11 @@ def test_a_cache_does_not_outlast_its_run(decorator):
     starting_with("self.record('x', seen()[0] if seen() else 0)", head)
     assert printed(*PAIR) == []
     starting_with("seen().append(random.random()); self.record('x', seen()[0])", head)
+    refusal("run", *PAIR, says=["a result of seen() has changed"])
+
+    head = f"import functools, random\n@functools.{decorator}\ndef drawn(): return random.random()"
+    starting_with("self.record('x', drawn())", head)
     swept = run("sweep", *PAIR, "--runs", "2", "--parallel", "1", "--format", "ndjson")
-    assert "a result of seen() has changed" in swept.stderr
     second = json.loads(swept.stdout.splitlines()[1])
     assert second["p.py"] == report(*PAIR, "--seed", "43")["p.py"]
 

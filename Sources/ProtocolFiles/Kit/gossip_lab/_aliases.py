@@ -1,4 +1,4 @@
-"""Warnings about data that a node has under two names, one of which is about to become a copy."""
+"""Checks for data that a node has under two names, one of which is about to become a copy."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ import sys
 from types import FunctionType, ModuleType
 from typing import Any
 
-from ._errors import warn
+from ._errors import ProtocolError, warn
 from ._fields import fields_of
 from ._message import ATOMS
 from ._node import Node
@@ -34,7 +34,7 @@ def check_timer(name: str, originals: list[Any], node: Node) -> None:
 
 
 def check_views(arrays: list[Any], node: Node) -> None:
-    """Warns if two of the `arrays` in a checkpoint share memory."""
+    """Ends the run if two of the `arrays` in a checkpoint share memory."""
     by_owner: dict[int, list[Any]] = {}
     for array in arrays:
         others = by_owner.setdefault(id(array if array.base is None else array.base), [])
@@ -44,7 +44,7 @@ def check_views(arrays: list[Any], node: Node) -> None:
                     _field_with([each], node) or "a timer's argument"
                     for each in sorted([array, other], key=lambda each: int(each.size))
                 )
-                return warn(
+                raise ProtocolError(
                     f"{view} holds a view of an array in {whole}, but becomes a copy at a "
                     "checkpoint: take the view in each handler, or write .copy() if you want a copy"
                 )

@@ -9,7 +9,7 @@ import itertools
 from types import ModuleType
 from typing import Any
 
-from ._errors import warn
+from ._errors import ProtocolError
 from ._storage import members_of
 
 _CACHED_FUNCTION = type(functools.cache(len))
@@ -42,7 +42,7 @@ class Caches:
     def check(self) -> None:
         for name, result, text in self._watched.values():
             if _text(result) != text:
-                warn(
+                raise ProtocolError(
                     f"a result of {name}() has changed, but its cache gives the same object to all "
                     "nodes: copy it before you change it"
                 )

@@ -11,6 +11,7 @@ from typing import Any
 from ._errors import ProtocolError, warn
 from ._events import LiveNode
 from ._fields import fields_of
+from ._outline import Outline
 from ._random import GENERATOR
 from ._sets import unstable_order
 
@@ -33,11 +34,12 @@ def check_seed(is_start: bool) -> None:
         )
 
 
-def check_settings(settings: dict[str, Any], live: LiveNode) -> None:
+def check_settings(settings: dict[str, Any], live: LiveNode, outline: Outline) -> None:
+    """Ends the run if a field has replaced one of the given settings, and ignores its value."""
     fields = fields_of(live.node)
     for name, value in settings.items():
-        if not _are_equal(fields.get(name, value), value):
-            warn(
+        if not _are_equal(fields.get(name, value), value) and not outline.only_adjusts(name):
+            raise ProtocolError(
                 f"the field self.{name} hides the setting {name}={value}: "
                 "remove the assignment, or give the field another name"
             )

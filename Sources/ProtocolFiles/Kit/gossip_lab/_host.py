@@ -201,7 +201,7 @@ class Host:
         self.program.caches.check()
         _checks.check_seed(is_start=event[0] == START)
         if event[0] == START:
-            _checks.check_settings(json.loads(self._settings), live)
+            _checks.check_settings(json.loads(self._settings), live, self.program.outline)
 
         def run_again() -> Slot:
             context = live.context

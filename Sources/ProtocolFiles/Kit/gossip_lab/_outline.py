@@ -23,6 +23,13 @@ class Outline:
         trees = [tree for text in texts for tree in ast.walk(ast.parse(text))]
         self._calls = [tree for tree in trees if isinstance(tree, ast.Call)]
         self._assignments = [tree for tree in trees if isinstance(tree, ast.Assign)]
+        self._attribute_writes = [
+            (target.attr, tree)
+            for tree in trees
+            if isinstance(tree, (ast.Assign, ast.AnnAssign, ast.AugAssign))
+            for target in ast.walk(tree)
+            if isinstance(target, ast.Attribute) and isinstance(target.ctx, ast.Store)
+        ]
         self._names = set(map(_name, trees))
         self._after_count = sum(getattr(tree, "attr", "") == "after" for tree in trees)
         #: True if the code names numpy's global generator.
@@ -75,6 +82,15 @@ class Outline:
             return None
         bare_calls = (_name(call.func) for call in self._calls if not call.args + call.keywords)
         return next((name for name in bare_calls if name in _GENERATORS), None)
+
+    def only_adjusts(self, attribute: str) -> bool:
+        """Returns true if each assignment to the attribute uses its value: `self.wait *= 2`."""
+        writes = [tree for name, tree in self._attribute_writes if name == attribute]
+        return bool(writes) and all(
+            isinstance(tree, ast.AugAssign)
+            or (tree.value is not None and attribute in map(_name, ast.walk(tree.value)))
+            for tree in writes
+        )
 
     def _calls_of(self, methods: Iterable[str]) -> list[ast.Call]:
         return [call for call in self._calls if getattr(call.func, "attr", "") in methods]

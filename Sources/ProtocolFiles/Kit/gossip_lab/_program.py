@@ -8,7 +8,7 @@ from typing import Any
 
 from ._caches import Caches
 from ._context import RECORD_NAME
-from ._errors import DefinitionError, ProtocolError, is_typo, warn
+from ._errors import DefinitionError, ProtocolError, is_typo
 from ._events import check_signature, handler_names, settings_of, takes
 from ._node import GIVEN, Node
 from ._outline import Outline
@@ -35,7 +35,7 @@ class Program:
         self._depends_on_seed = generators.finish_loading(self.outline.names_numpy_random)
         self.seed_numpy = generators.seed_numpy
         if generator := self.outline.unseeded_generator():
-            warn(
+            raise ProtocolError(
                 f"{generator}() without a seed gives other numbers in each run: "
                 f"write {generator}(random.getrandbits(32))"
             )
@@ -104,9 +104,9 @@ class Program:
             return False
         variables = self.shared.variables().items()
         if not any(_is_stop(text) and name.rpartition(".")[2] in names for name, text in variables):
-            warn(
-                'on_stop does not run at the end, because a constant "stop" may be the name of a '
-                "timer: change that constant, or give after() its names as literals"
+            raise ProtocolError(
+                'on_stop may be for the end of the run, or for a timer that the constant "stop" '
+                "names: change that constant, or give after() its names as literals"
             )
         return True
 
