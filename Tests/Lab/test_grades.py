@@ -16,6 +16,7 @@ ONE = f"{COMMAND} 'link n0 n6'"
 TWO = f"{COMMAND} 'link n0 n4, link n0 n8'"
 WRONG = f"{COMMAND} 'link n3 n9'"
 ADA, BOB = ("Ada", "solved", "2"), ("Bob", "not solved", "")
+UNDECIDED_ADA, UNDECIDED_BOB = ("Ada", "undecided", ""), ("Bob", "undecided", "")
 
 
 def write(path, content):
@@ -26,11 +27,13 @@ def write(path, content):
 
 
 def students(path, *options):
-    """Returns the name, result and score of each student, and the notes on standard error."""
+    """Returns the name, result and score of each student, and the notes and reasons for doubt."""
     ended = run("lesson", LESSON, "--grade", path, "--per-student", "--format", "csv", *options)
-    assert ended.returncode == 0, ended.stderr
-    rows = csv.DictReader(io.StringIO(ended.stdout))
-    return [(r["student"], r["shortcut result"], r["shortcut score"]) for r in rows], ended.stderr
+    rows = list(csv.DictReader(io.StringIO(ended.stdout)))
+    doubts = [row["remark"] for row in rows if row["shortcut result"] == "undecided"]
+    assert rows and ended.returncode == (1 if doubts else 0), ended.stderr
+    results = [(row["student"], row["shortcut result"], row["shortcut score"]) for row in rows]
+    return results, ended.stderr + "\n".join(doubts)
 
 
 FILES = {
@@ -66,24 +69,77 @@ def test_each_student_has_a_row(kind):
     assert students(write("class.txt", FILES[kind]))[0] == [ADA, BOB]
 
 
-def test_a_solution_without_a_name_is_not_that_of_the_previous_student():
-    rows, notes = students(write("class.txt", f"Bob: {WRONG}\n{ONE}"))
-    assert rows == [BOB, ("", "solved", "1")]
-    assert "Line 2 has no name." in notes
+# A doubtful file, its grades, a part of the advice, and the file after following that advice.
+DOUBTS = {
+    "no name below a solution": (
+        f"Ada: {TWO}\n{WRONG}", [UNDECIDED_ADA], "put a name before it",
+        f"Ada: {TWO}\nBob: {WRONG}"),
+    "no name after a gap": (
+        f"Ada: {TWO}\n\n{WRONG}", [ADA, ("", "undecided", "")], "put one before it",
+        f"Ada: {TWO}\n\nBob: {WRONG}"),
+    "names below": (
+        f"{TWO}\nAda\n{WRONG}\nBob", [("", "undecided", ""), UNDECIDED_ADA, UNDECIDED_BOB],
+        "put each first", f"Ada\n{TWO}\nBob\n{WRONG}"),
+    "namesakes": (
+        f"Ada: {TWO}\nada: {WRONG}", [UNDECIDED_ADA], "make the names different",
+        f"Ada: {TWO}\nBob: {WRONG}"),
+    "one ID": (
+        f'Name,Email,Solution\nAda,a@x.org,"{TWO}"\nBob,a@x.org,{WRONG}\nCy,c@x.org,{ONE}',
+        [UNDECIDED_ADA, ("Cy", "solved", "1")], "or the IDs different",
+        f'Name,Email,Solution\nAda,a@x.org,"{TWO}"\nBob,b@x.org,{WRONG}'),
+    "two students in a line": (
+        f"Ada: {TWO} Bob: {WRONG}", [UNDECIDED_ADA], "in a new line", f"Ada: {TWO}\nBob: {WRONG}"),
+    "a name in a message": (
+        f"[10:00] Ada: hi\nBob: {WRONG}", [UNDECIDED_BOB, UNDECIDED_ADA], "move the solution",
+        f"[10:00] Ada: {TWO}\n[10:01] Bob: {WRONG}"),
+    "only a quotation": (
+        f"[10:00] Ada: hi\n> {TWO}", [UNDECIDED_ADA], "delete the '>'",
+        f"[10:00] Ada: hi\n{TWO}\n[10:01] Bob: {WRONG}"),
+    "a correction": (
+        f"Ada: {WRONG}\nsorry, I meant link n0 n6", [UNDECIDED_ADA], "leave only the moves",
+        f"Ada: {TWO}\nBob: {WRONG}"),
+    "above the header": (
+        f'Ada,"{TWO}"\nName,Solution\nBob,{WRONG}', [UNDECIDED_ADA, BOB], "move it below",
+        f'Name,Solution\nAda,"{TWO}"\nBob,{WRONG}'),
+    "two columns": (
+        f"Name,Solution,Other\nBob,{WRONG},{ONE}", [UNDECIDED_BOB], "delete one",
+        f'Name,Solution,Other\nAda,"{TWO}","{TWO}"\nBob,{WRONG},'),
+}
+
+
+@pytest.mark.parametrize("kind", DOUBTS)
+def test_a_doubtful_grade_is_undecided_until_the_file_is_corrected(kind):
+    text, expected, advice, corrected = DOUBTS[kind]
+    rows, notes = students(write("class.txt", text))
+    assert rows == expected and advice in notes
+    by_line = run("lesson", LESSON, "--grade", "class.txt")
+    assert by_line.returncode == 1 and advice in by_line.stdout
+    assert students(write("class.txt", corrected)) == ([ADA, BOB], "")
+
+
+@pytest.mark.parametrize("text, expected", [
+    (ONE, [("", "solved", "1")]),
+    (f"Bob: {WRONG}\nBob: link n0 n2", [BOB]),
+    (f"Cy: none\nDi: too hard\nBob: {WRONG}",
+     [("Cy", "no solution", ""), ("Di", "no solution", ""), BOB]),
+    (f"Ada: see below\n{TWO}", [ADA]),
+    (f"[10:00] Bob: {WRONG}\nI think that link n3 n9 halves the ring.", [BOB])])
+def test_a_file_with_one_reading_is_decided(text, expected):
+    assert students(write("class.txt", text)) == (expected, "")
 
 
 @pytest.mark.parametrize("text", [
-    "Ada: link n0 n4\nlink n0 n8", "- Ada: link n0 n4\n- link n0 n8",
+    "Ada: link n0 n4\nlink n0 n8", "- Ada: link n0 n4\n- link n0 n8", "Ada: link n3 n9\nlink n0 n6",
     "1. Ada link n0 n4\n2. link n0 n8", f"Ada: {COMMAND} link n0 n4\nlink n0 n8"])
-def test_a_line_that_is_joined_without_a_comma_is_named(text):
+def test_a_second_line_of_moves_without_a_comma_is_undecided(text):
     rows, notes = students(write("class.txt", f"{text}\nBob: {WRONG}"))
-    assert rows == [ADA, BOB]
-    assert "Line 2 adds" in notes and "may be another solution" in notes
+    assert rows == [UNDECIDED_ADA, BOB]
+    assert "may be more moves, or another solution" in notes
 
 
-def test_a_line_that_an_unfinished_command_takes_is_named():
+def test_a_line_that_an_unfinished_command_takes_is_undecided():
     _, notes = students(write("class.txt", f"Cy: gossip-tui crashed\nAda\n\nBob: {WRONG}"))
-    assert "Line 2 adds 'Ada' to the unfinished command" in notes
+    assert "'Ada' may continue the unfinished command" in notes
 
 
 @pytest.mark.parametrize("moves", [
@@ -105,12 +161,12 @@ def test_a_revision_or_the_title_of_the_lesson_is_no_student(label):
 
 
 @pytest.mark.parametrize("start", ["Ada\nSection Two\n", "Ada: see below\nSection Two: "])
-def test_a_name_without_a_solution_above_another_name_is_named(start):
-    _, notes = students(write("class.txt", start + TWO))
-    assert "no solution of 'Ada': check that 'Section Two' in line 2 is another student" in notes
+def test_a_name_without_a_solution_above_another_name_is_undecided(start):
+    rows, notes = students(write("class.txt", start + TWO))
+    assert rows[0] == UNDECIDED_ADA and "'Section Two' may have the solution of 'Ada'" in notes
 
 
-def test_moves_in_a_sentence_are_graded_with_a_warning():
+def test_moves_in_a_sentence_are_undecided():
     sentence = "I added link n0 n4, link n0 n8."
     write("class/Ada.txt", f"{sentence}\nThen n6 is near.")
     write("class/Bob.txt", WRONG)
@@ -119,16 +175,31 @@ def test_moves_in_a_sentence_are_graded_with_a_warning():
     write("class.csv", f'Name,Solution\nAda,"{sentence}"\nBob,{WRONG}')
     for path in ("class", "beside.txt", "below.txt", "class.csv"):
         rows, notes = students(path)
-        assert rows == [ADA, BOB] and "part of a sentence" in notes, path
+        assert rows == [UNDECIDED_ADA, BOB] and "part of a sentence" in notes, path
 
 
 @pytest.mark.parametrize("text, note", [
-    ("link n3 n9\nSorry, my answer is link n0 n6", "which are not graded"),
+    ("link n3 n9\nSorry, my answer is link n0 n6", "part of a sentence"),
     ("link n0 n4\nand then\nlink n0 n8", "may be more moves")])
-def test_further_moves_in_a_message_are_named(text, note):
+def test_further_moves_in_a_message_are_undecided(text, note):
     write("class/Bob.txt", text)
     rows, notes = students("class")
-    assert rows == [BOB] and note in notes
+    assert rows == [UNDECIDED_BOB] and note in notes
+
+
+def test_another_name_in_a_file_is_its_author_only_if_it_has_all_solutions():
+    write("class/Ada.txt", f"Lovelace: {TWO}")
+    write("class/Bob.txt", f"{WRONG}\nCy: {ONE}")
+    write("class/Di.txt", f"{WRONG}\n{ONE}")
+    assert students("class")[0] == [
+        ADA, UNDECIDED_BOB, ("Cy", "undecided", ""), ("Di", "solved", "1")]
+
+
+def test_an_unread_file_matters_unless_the_text_solves_the_puzzle():
+    for name, text in ("Ada", TWO), ("Bob", WRONG):
+        write(f"class/{name}/solution.txt", text)
+        write(f"class/{name}/more.pdf", "%PDF-1.4")
+    assert students("class")[0] == [ADA, UNDECIDED_BOB]
 
 
 def test_the_best_attempt_counts_and_students_of_one_name_stay_apart():
@@ -180,7 +251,9 @@ def test_saved_mails_are_decoded():
     for path in ("class.mbox", "mails"):
         rows, notes = students(path)
         assert rows == [
-            ("Jürgen", "solved", "2"), BOB, ADA, ("c@x.org", "invalid", ""), ("Di", "solved", "1")]
+            ("Jürgen", "solved", "2"), BOB, UNDECIDED_ADA, ("c@x.org", "undecided", ""),
+            ("Di", "solved", "1")]
+        assert "'link n0 n8' may be more moves" in notes
         assert "quoted solution" in notes and "application/pdf" in notes
 
 
@@ -205,7 +278,7 @@ def test_no_file_of_a_folder_is_skipped_silently():
     pathlib.Path("class/Di").mkdir()
     pathlib.Path("class/Di/solution.txt").symlink_to("../Ada/solution.txt")
     rows, notes = students("class")
-    assert rows == [ADA, ("Bob", "invalid", ""), ("Cy", "no solution", ""), ("Di", "invalid", "")]
+    assert rows == [ADA, UNDECIDED_BOB, ("Cy", "no solution", ""), ("Di", "undecided", "")]
     for part in ("'solution.pdf' is not plain text", "Cy/lesson.md is a lesson", "no regular file"):
         assert part in notes
 
@@ -216,7 +289,7 @@ def test_a_file_or_a_mail_in_another_encoding_is_named_and_loses_no_other():
     message = mail("Cy <c@x.org>", f"Grüße\n{ONE}", charset="latin-1", cte="base64")
     write("class/Cy.eml", bytes(message))
     rows, notes = students("class")
-    assert rows == [ADA, ("Bob", "invalid", ""), ("Cy", "invalid", "")]
+    assert rows == [ADA, UNDECIDED_BOB, ("Cy", "undecided", "")]
     assert "'Bob.txt' is not plain text in UTF-8" in notes and "text that is not UTF-8" in notes
 
 

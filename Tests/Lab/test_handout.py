@@ -102,11 +102,6 @@ def test_a_solution_from_the_copy_is_graded_with_either_file():
         assert output("lesson", lesson, "--grade", "-", input=SOLUTION).endswith("1 of 1 solved.\n")
 
 
-def test_a_hint_that_has_the_solution_is_named():
-    pathlib.Path("mine.md").write_text(EXAMPLE.read_text() + "Try `link n0 n6`.\n")
-    assert "has the solution of shortcut" in run("lesson", "mine.md", "--handout").stderr
-
-
 @pytest.mark.parametrize("style", ["**{}**", "_{}_", "<b>{}</b>", "`{}`", "[{}](a.md)"])
 def test_no_style_shows_the_right_answer(style):
     words = "after 600 ms"
@@ -114,12 +109,26 @@ def test_no_style_shows_the_right_answer(style):
     assert f"\n- [ ] {words}\n" in run("lesson", "mine.md", "--handout").stdout
 
 
-@pytest.mark.parametrize("old, new, warning", [
-    ("after 600 ms", "after 600 ms ✓", "The choice in line 18 may show"),
-    ("# Rings\n", "# Rings\n**Answer key:** B\n", "Line 2 stays")])
-def test_a_mark_or_an_answer_key_that_stays_is_named(old, new, warning):
+@pytest.mark.parametrize("old, new, error", [
+    ("after 600 ms", "after 600 ms ✓", "mine.md:18: the handout would show"),
+    ("# Rings\n", "# Rings\n**Answer key:** B\n", "mine.md:2: the handout would keep"),
+    ("# Rings\n", "# Rings\nThe correct answer: B\n", "looks like an answer"),
+    ("A hop takes 100 ms.", "The answer is about 600 ms.", "looks like an answer"),
+    ("value last?", "value last? Try `Link n0  n6`.", "the solution of shortcut")])
+def test_a_copy_with_an_answer_is_not_written(old, new, error):
     pathlib.Path("mine.md").write_text(EXAMPLE.read_text().replace(old, new))
-    assert warning in run("lesson", "mine.md", "--handout").stderr
+    ended = run("lesson", "mine.md", "--handout")
+    assert (ended.returncode, ended.stdout) == (1, "")
+    assert error in ended.stderr
+
+
+@pytest.mark.parametrize("line", [
+    "<!-- Answer key: B -->", "Your answer: ______", "Send your solution to: me",
+    "The answer is not obvious.", "Try link n0 n60."])
+def test_text_that_gives_nothing_away_is_handed_out(line):
+    pathlib.Path("mine.md").write_text(EXAMPLE.read_text().replace("A hop takes 100 ms.", line))
+    ended = run("lesson", "mine.md", "--handout")
+    assert ended.returncode == 0 and "Answer key" not in ended.stdout
 
 
 def test_a_lesson_with_mistakes_is_not_handed_out():

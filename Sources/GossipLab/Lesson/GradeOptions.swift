@@ -31,9 +31,11 @@ struct GradeOptions: ParsableArguments {
         return nil
     }
 
+    /// Prints the grades of the solutions at `path`, and returns false if one is undecided.
+    ///
     /// Throws an `InputFailure` if the file has none, and a `LessonError` if the lesson's own
     /// solution of a puzzle is wrong.
-    func printGrades(_ path: String, in lesson: Lesson, isCSV: Bool) throws {
+    func printGrades(_ path: String, in lesson: Lesson, isCSV: Bool) throws -> Bool {
         guard lesson.chapters.contains(where: { $0.puzzle != nil }) else {
             throw InputFailure("\(lesson.name) has no puzzles: there is nothing to grade")
         }
@@ -45,7 +47,7 @@ struct GradeOptions: ParsableArguments {
         if isCSV {
             try StandardOutput.writeRawLine(perStudent ? students.csv : grades.csv)
             for note in notes { StandardError.writeLine("gossip-lab: \(note)") }
-            return
+            return (perStudent ? students.undecidedCount : grades.undecidedCount) == 0
         }
 
         var lines = perStudent ? students.lines : grades.lines
@@ -54,6 +56,7 @@ struct GradeOptions: ParsableArguments {
         lines.append(students.summaryLine)
         if !perStudent { lines.append(grades.summaryLine) }
         try StandardOutput.writeLine(lines.joined(separator: "\n"))
+        return students.undecidedCount == 0 && (perStudent || grades.undecidedCount == 0)
     }
 
     private func readSubmissions(at path: String, for lesson: Lesson) throws -> SubmissionFile {
@@ -65,7 +68,10 @@ struct GradeOptions: ParsableArguments {
             throw InputFailure("\(path): \(error)")
         }
 
-        guard file.submissions.contains(where: { $0.solution != nil }) else {
+        let hasSolution = file.submissions.contains {
+            $0.solution != nil || $0.doubt == .onlyQuoted
+        }
+        guard hasSolution else {
             let readFailure = file.submissions.compactMap(\.readFailure).first
             let explanation = readFailure ?? "a line is like \(GradeTable.exampleLine)"
             throw InputFailure("\(path) has no solutions: \(explanation)")
@@ -73,22 +79,24 @@ struct GradeOptions: ParsableArguments {
         return file
     }
 
-    /// Returns the sentences about how the file was read. With CSV, only doubts are reported.
+    /// Returns the sentences about how the file was read.
     private func notes(on file: SubmissionFile, students: StudentTable, isCSV: Bool) -> [String] {
         var notes: [String] = []
 
-        // The columns that were read are in doubt if no heading says which has the names.
+        // CSV names the columns that were read only if no heading says which has the names.
         let showsColumns = !isCSV || file.isNameGuessed
         if showsColumns, let columnSummary = file.columnSummary {
             notes.append(columnSummary + " '--name-column' chooses other names.")
         }
 
-        notes += file.warnings
+        notes += file.notes
 
-        // These warnings are about which lines count for which student. The CSV with a row for each
-        // submission does not depend on that.
+        // The CSV with a row for each submission does not depend on who counts as one student.
         let groupsByStudent = !isCSV || perStudent
-        if groupsByStudent { notes += students.warnings }
+        if groupsByStudent, let note = students.ignoredLinesNote { notes.append(note) }
+
+        // The table of students has these reasons among its remarks.
+        if groupsByStudent, !perStudent { notes += students.namesakeNotes }
         return notes
     }
 }

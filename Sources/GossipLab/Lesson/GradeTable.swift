@@ -9,13 +9,16 @@ import Text
 /// A row says whether a student's moves solve a puzzle, and compares their score with that of the
 /// lesson's sample solution, which is the best known. A `Grader` makes the rows.
 struct GradeTable {
-    /// The results, from the worst to the best.
+    /// The results, from the worst to the best. A student's best row counts, so `undecided` is
+    /// last: it could be better than any other.
     enum Verdict: Comparable {
         case absent
         /// The solution cannot be read, or breaks the rules.
         case invalid
         case unsolved
         case solved
+        /// The submission could be read in another way, or a part of it could not be read.
+        case undecided
 
         var text: String {
             switch self {
@@ -23,6 +26,7 @@ struct GradeTable {
             case .invalid: "invalid"
             case .unsolved: "not solved"
             case .solved: "solved"
+            case .undecided: "undecided"
             }
         }
     }
@@ -72,6 +76,8 @@ struct GradeTable {
         for submission in submissions { rows.append(try grader.row(for: submission)) }
     }
 
+    var undecidedCount: Int { rows.count { $0.verdict == .undecided } }
+
     // MARK: Output
 
     var lines: [String] {
@@ -111,7 +117,8 @@ struct GradeTable {
     var summaryLine: String {
         let solvedCount = rows.count { $0.verdict == .solved }
         let absentCount = rows.count { $0.verdict == .absent }
-        let summary = "Solutions: \(solvedCount) of \(rows.count - absentCount) solved"
+        var summary = "Solutions: \(solvedCount) of \(rows.count - absentCount) solved"
+        if undecidedCount > 0 { summary += ", \(undecidedCount) undecided" }
         guard absentCount > 0 else { return summary + "." }
         return "\(summary); \(absentCount.withNoun("line")) without a solution."
     }

@@ -17,6 +17,21 @@ struct Grader {
 
     /// Throws if the sample solution of the submission's puzzle is wrong.
     mutating func row(for submission: Submission) throws(LessonError) -> GradeTable.Row {
+        let row = try rowAsRead(for: submission)
+
+        // A part that was not read cannot take a solved puzzle back.
+        let readFailure = row.verdict == .solved ? nil : submission.readFailure
+        let unreadPart = readFailure.map { "\($0); replace it by its moves as text, or delete it" }
+        guard !submission.isRemark, let reason = submission.doubt?.description ?? unreadPart else {
+            return row
+        }
+        return GradeTable.Row(
+            submission: submission, puzzleName: row.puzzleName, verdict: .undecided, remark: reason)
+    }
+
+    private mutating func rowAsRead(for submission: Submission) throws(LessonError)
+        -> GradeTable.Row
+    {
         guard let solution = submission.solution else { return rowWithoutSolution(submission) }
         if var row = rowsBySolution[solution] {
             row.submission = submission
@@ -29,9 +44,6 @@ struct Grader {
     }
 
     private func rowWithoutSolution(_ submission: Submission) -> GradeTable.Row {
-        if let failure = submission.readFailure {
-            return GradeTable.Row(submission: submission, verdict: .invalid, remark: failure)
-        }
         let text = submission.textInsteadOfSolution.onOneLine.terminalEscaped.shortened(to: 40)
         let remark = text.isEmpty ? "" : "no moves in '\(text)'"
         return GradeTable.Row(submission: submission, verdict: .absent, remark: remark)

@@ -24,8 +24,8 @@ struct LessonCommand: ParsableCommand {
         discussion: """
             The check runs every chapter. The marked answers must be what the runs show, each \
             sample solution must solve its puzzle, and the texts must fit 80x24. Exit status: 0 if \
-            the lesson is right, whatever the grades, 1 if it has mistakes, 2 when the options are \
-            wrong or a file cannot be read.
+            the lesson is right, 1 if it has mistakes, a grade is undecided or the handout would \
+            give an answer away, 2 when the options are wrong or a file cannot be read.
             """)
 
     @Argument(
@@ -111,7 +111,7 @@ struct LessonCommand: ParsableCommand {
         do {
             let copy = try Handout(of: lesson)
             try StandardOutput.writeRawLine(copy.text)
-            for warning in copy.warnings { StandardError.writeLine("gossip-lab: \(warning)") }
+            for note in copy.notes { StandardError.writeLine("gossip-lab: \(note)") }
         } catch let invalid as InvalidLesson {
             throw report(invalid.errors)
         }
@@ -119,7 +119,8 @@ struct LessonCommand: ParsableCommand {
 
     private func printGrades(ofSolutionsAt path: String, in lesson: Lesson) throws {
         do {
-            try grading.printGrades(path, in: lesson, isCSV: format == .csv)
+            let areDecided = try grading.printGrades(path, in: lesson, isCSV: format == .csv)
+            if !areDecided { throw ExitCode.invalidRun }
         } catch let mistake as LessonError {
             throw report([mistake])
         }

@@ -12,13 +12,16 @@ import Text
 ///     Bob      not solved  3      line 3: diameter 6, needs <= 4
 ///
 /// It groups the rows of a `GradeTable` by the student's ID (such as an e-mail address) or name.
+/// A result is undecided if a submission for it is, or if namesakes may have different results.
 /// A puzzle is represented by the lesson's chapter that has it.
 struct StudentTable {
     private struct Student {
         /// The student's submissions; at least one.
         var rows: [GradeTable.Row]
-        /// True if a submission is unreadable, or names no puzzle of the lesson.
+        /// True if a submission names no puzzle of the lesson.
         var hasUnassignedSolution = false
+        /// True if a file or a doubtful line may have a solution of any puzzle.
+        var mayHaveFurtherSolution = false
 
         var name: String { rows.map(\.submission.student).first { !$0.isEmpty } ?? "" }
         var id: String { rows[0].submission.id }
@@ -30,13 +33,46 @@ struct StudentTable {
             return rows.map(\.submission.sourceLocation).filter { seen.insert($0).inserted }
         }
 
-        /// The result of a puzzle for which the student has no submission. An unassigned solution
-        /// makes it `.invalid`.
-        var defaultVerdict: GradeTable.Verdict { hasUnassignedSolution ? .invalid : .absent }
+        /// The reason why the submissions may be from several people, with advice; nil if there is
+        /// none. They have one ID but different names, or only a name in common.
+        var identityDoubt: String? {
+            let lines = locations.listed(atMost: 6, separator: ", ")
+            let names = Set(rows.map(\.submission.student.studentKey)).subtracting([""])
+            if names.count > 1 {
+                return "lines \(lines) have one ID, but different names and results: make the "
+                    + "names equal, or the IDs different"
+            }
+
+            let sharesOnlyName = id.isEmpty && !rows.allSatisfy(\.submission.isNamedByFile)
+            guard sharesOnlyName, locations.count > 1 else { return nil }
+            return "lines \(lines) have one name, but different results: delete those that do not "
+                + "count, or make the names different"
+        }
+
+        /// Returns the submission that counts for the puzzle of `chapter`; nil if there is none.
+        func result(at chapter: Chapter) -> GradeTable.Row? {
+            guard let best = best(at: chapter) else { return nil }
+            guard let identityDoubt, hasConflict(at: chapter) else { return best }
+            return GradeTable.Row(
+                submission: best.submission, puzzleName: best.puzzleName, verdict: .undecided,
+                remark: identityDoubt)
+        }
+
+        /// Returns true if the lines have different results for the puzzle, and none is undecided.
+        func hasConflict(at chapter: Chapter) -> Bool {
+            guard let best = best(at: chapter), best.verdict != .undecided else { return false }
+
+            // One line is from one person, so only each line's best attempt is compared.
+            let attemptsByLine = Dictionary(grouping: rows, by: \.submission.sourceLocation)
+            let results = attemptsByLine.values.compactMap { Student(rows: $0).best(at: chapter) }
+            return results.contains {
+                $0.verdict != best.verdict || $0.scores?.own != best.scores?.own
+            }
+        }
 
         /// Returns the best submission for the puzzle of `chapter`, the last of equal ones. Scores
         /// decide if both submissions have one, and otherwise verdicts do.
-        func best(at chapter: Chapter) -> GradeTable.Row? {
+        private func best(at chapter: Chapter) -> GradeTable.Row? {
             func isWorse(_ row: GradeTable.Row, than other: GradeTable.Row) -> Bool {
                 guard let score = row.scores?.own, let otherScore = other.scores?.own else {
                     return row.verdict < other.verdict
@@ -52,11 +88,16 @@ struct StudentTable {
 
     private var students: [Student] = []
     private let puzzles: [Chapter]
+    /// The puzzles for which there is a submission. A lesson's only puzzle is always included.
+    private let attemptedPuzzles: [Chapter]
     /// The places of the lines with neither a name nor a solution, such as `Homework 3`.
     private let ignoredLocations: [String]
 
     init(_ grades: GradeTable, in lesson: Lesson) {
-        puzzles = lesson.chapters.filter { $0.puzzle != nil }
+        let puzzles = lesson.chapters.filter { $0.puzzle != nil }
+        let attemptedNames = Set(grades.rows.map(\.puzzleName))
+        self.puzzles = puzzles
+        attemptedPuzzles = puzzles.filter { puzzles.count == 1 || attemptedNames.contains($0.name) }
         ignoredLocations = grades.rows.map(\.submission).filter(\.isRemark).map(\.sourceLocation)
 
         var indicesByKey: [String: Int] = [:]
@@ -75,6 +116,10 @@ struct StudentTable {
             if row.verdict == .invalid, !namesPuzzle(row) {
                 students[index].hasUnassignedSolution = true
             }
+            let isUndecidedForAnyPuzzle = row.verdict == .undecided && !namesPuzzle(row)
+            if isUndecidedForAnyPuzzle || row.submission.readFailure != nil {
+                students[index].mayHaveFurtherSolution = true
+            }
         }
     }
 
@@ -91,17 +136,26 @@ struct StudentTable {
         puzzles.contains { $0.name == row.puzzleName }
     }
 
-    /// The puzzles for which there is a submission. A lesson's only puzzle is always included.
-    private var attemptedPuzzles: [Chapter] {
-        guard puzzles.count > 1 else { return puzzles }
-        return puzzles.filter { puzzle in students.contains { $0.best(at: puzzle) != nil } }
+    private func verdict(of student: Student, at puzzle: Chapter) -> GradeTable.Verdict {
+        if let result = student.result(at: puzzle) { return result.verdict }
+
+        let isAttempted = attemptedPuzzles.contains { $0.name == puzzle.name }
+        if student.mayHaveFurtherSolution, isAttempted { return .undecided }
+        return student.hasUnassignedSolution ? .invalid : .absent
     }
+
+    private func isUndecided(_ student: Student) -> Bool {
+        attemptedPuzzles.contains { verdict(of: student, at: $0) == .undecided }
+    }
+
+    /// The number of students with an undecided result.
+    var undecidedCount: Int { students.count(where: isUndecided) }
 
     /// Returns the submissions on which a student is graded: the best for each puzzle, and each
     /// that names no puzzle. A line without a solution counts only if there is nothing else.
     private func countedRows(of student: Student) -> [GradeTable.Row] {
         let hasNoSolution = student.rows.allSatisfy { $0.verdict == .absent }
-        var countedRows = puzzles.compactMap(student.best)
+        var countedRows = puzzles.compactMap(student.result)
         for row in student.rows where !namesPuzzle(row) {
             if row.verdict != .absent || hasNoSolution { countedRows.append(row) }
         }
@@ -118,6 +172,11 @@ struct StudentTable {
             let isFromFolder = !row.submission.file.isEmpty
             let place = isFromFolder ? location : "line \(location)"
             reasons.append("\(place): \(row.remark)")
+        }
+
+        // A solved row has no remark on a file that was not read, which may solve another puzzle.
+        if reasons.isEmpty, isUndecided(student) {
+            reasons = student.rows.compactMap(\.submission.readFailure).suffix(1)
         }
         return reasons.joined(separator: "; ")
     }
@@ -147,9 +206,9 @@ struct StudentTable {
 
     /// Returns a cell such as `not solved`, or `solved, 2` with a score.
     private func resultText(of student: Student, at puzzle: Chapter) -> String {
-        guard let best = student.best(at: puzzle) else { return student.defaultVerdict.text }
-        let score = best.scoreText
-        return score.isEmpty ? best.verdict.text : "\(best.verdict.text), \(score)"
+        let result = verdict(of: student, at: puzzle).text
+        let score = student.result(at: puzzle)?.scoreText ?? ""
+        return score.isEmpty ? result : "\(result), \(score)"
     }
 
     var csv: String {
@@ -162,13 +221,12 @@ struct StudentTable {
     }
 
     private func csvCells(of student: Student) -> [String] {
-        let bestRows = puzzles.map(student.best)
-        let solvedCount = bestRows.count { $0?.verdict == .solved }
+        let solvedCount = puzzles.count { verdict(of: student, at: $0) == .solved }
 
         var cells = [student.name, student.id, "\(solvedCount)"]
-        for best in bestRows {
-            let verdict = best?.verdict ?? student.defaultVerdict
-            cells += [verdict.text, GradeTable.csvCell(best?.scores?.own)]
+        for puzzle in puzzles {
+            let score = student.result(at: puzzle)?.scores?.own
+            cells += [verdict(of: student, at: puzzle).text, GradeTable.csvCell(score)]
         }
         cells += [student.locations.listed(atMost: .max), remark(on: student)]
         return cells
@@ -178,51 +236,32 @@ struct StudentTable {
     var summaryLine: String {
         let known = students.filter(\.isKnown)
         let counts = attemptedPuzzles.map { puzzle in
-            let solvedCount = known.count { $0.best(at: puzzle)?.verdict == .solved }
+            let solvedCount = known.count { verdict(of: $0, at: puzzle) == .solved }
             return "\(solvedCount) of \(known.count) solved \(puzzle.name)"
         }
-        let summary =
+        var summary =
             "Students: " + (counts.isEmpty ? "\(known.count)" : counts.joined(separator: ", "))
+        if undecidedCount > 0 { summary += "; \(undecidedCount) undecided" }
 
         let namelessCount = students.count - known.count
         guard namelessCount > 0 else { return summary + "." }
         return "\(summary); not counted: \(namelessCount.withNoun("line")) without a name."
     }
 
-    /// Sentences about lines that count for one student but may be from several, or for none.
-    var warnings: [String] {
-        var warnings = students.compactMap(Self.warningAboutGrouping)
-        if !ignoredLocations.isEmpty {
-            let lines = ignoredLocations.listed(atMost: 10, separator: ", ")
-            warnings.append("Lines that count for no student: \(lines).")
-        }
-        return warnings
+    /// A sentence on the lines with neither a name nor a solution; nil if there are none.
+    var ignoredLinesNote: String? {
+        guard !ignoredLocations.isEmpty else { return nil }
+        let lines = ignoredLocations.listed(atMost: 10, separator: ", ")
+        return "Lines that count for no student: \(lines)."
     }
 
-    /// Returns a warning if the lines of `student` may be from several people:
-    ///
-    /// 1. They have one ID, but different names.
-    /// 2. They have only a name in common, and two of them answer the same puzzle. This applies
-    ///    only if the whole class is in one file. A folder has a file or folder for each student.
-    private static func warningAboutGrouping(of student: Student) -> String? {
-        let lines = student.locations.listed(atMost: 6, separator: ", ")
-
-        let names = Set(student.rows.map(\.submission.student.studentKey)).subtracting([""])
-        if names.count > 1 {
-            return "Lines \(lines) have different names, but count for one student, "
-                + "'\(student.id.shortened(to: 40))'."
+    /// A sentence for each student whose result is undecided, although no submission is.
+    var namesakeNotes: [String] {
+        students.compactMap { student in
+            guard let doubt = student.identityDoubt, puzzles.contains(where: student.hasConflict)
+            else { return nil }
+            return "\(student.name.excerpt) is undecided: \(doubt)."
         }
-
-        let isFromFolder = !student.rows[0].submission.file.isEmpty
-        if isFromFolder { return nil }
-        let areLinesGroupedByName = student.id.isEmpty && student.locations.count > 1
-        guard areLinesGroupedByName else { return nil }
-
-        let solutions = student.rows.filter { $0.verdict != .absent }
-        let repeatsPuzzle = Set(solutions.map(\.puzzleName)).count < solutions.count
-        guard repeatsPuzzle else { return nil }
-        return "Lines \(lines) have no ID, and count for one student, "
-            + "'\(student.name.shortened(to: 40))'."
     }
 }
 

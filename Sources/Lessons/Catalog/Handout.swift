@@ -20,11 +20,13 @@ import Text
 ///     The value travels both ways.
 ///
 /// The copy is the author's text with lines removed or rewritten, so that it still reads well on
-/// GitHub. `HandoutCheck` then refuses it if the lesson's parser still finds an answer in it.
+/// GitHub. `HandoutCheck` then refuses it if it still has an answer.
 package struct Handout {
     package private(set) var text = ""
-    /// Sentences about text that stays, and may give an answer away.
-    package private(set) var warnings: [String] = []
+    /// Sentences about the explanations that stay, because their chapters ask nothing.
+    package private(set) var notes: [String] = []
+    /// The text that stays, and gives an answer away.
+    private var leaks: [LessonError] = []
 
     /// The lines of the lesson by their numbers, from 1. Lines never move, so the line numbers of
     /// chapters and Markdown blocks stay valid. An entry is one of these:
@@ -48,7 +50,8 @@ package struct Handout {
     /// The characters that need a backslash to be plain text in a lesson.
     private static let specialCharacters = "\\*_`{$<["
 
-    /// Throws an `InvalidLesson` if `lesson` has mistakes, or the error of reading its file.
+    /// Throws an `InvalidLesson` if `lesson` has mistakes or the copy would give an answer away, or
+    /// the error of reading its file.
     package init(of lesson: Lesson) throws {
         let markdown = try Self.markdown(of: lesson)
         // There is no line 0.
@@ -60,9 +63,13 @@ package struct Handout {
             try hideAnswers(of: lesson, in: document)
             text = joinedLines
 
-            warnings += try HandoutCheck(text: text, lines: lines).verify(against: lesson)
+            leaks += try HandoutCheck(text: text, lines: lines).leaks(of: lesson)
         } catch {
             throw InvalidLesson(file: lesson.name, errors: [error])
+        }
+
+        guard leaks.isEmpty else {
+            throw InvalidLesson(file: lesson.name, errors: leaks.sorted { $0.line < $1.line })
         }
     }
 
@@ -156,7 +163,7 @@ package struct Handout {
             let taskListItems = blocks.filter(\.isTask)
             rewriteChoices(choices, in: taskListItems, readings: readings)
         } else if !chapter.explanation.isEmpty {
-            warnings.append(
+            notes.append(
                 "The text in line \(chapter.explanation.line) stays, because its chapter has no "
                     + "question and no goal.")
         }
@@ -283,9 +290,10 @@ package struct Handout {
             removeLines(item.lineNumbers)
             lines[item.line] = "\(bullet)[ ] \(needsPlainText ? plainText : markdown)"
 
-            let hasVerdict = Self.verdicts.contains(where: plainText.lowercased().containsBytes)
-            if hasVerdict {
-                warnings.append("The choice in line \(item.line) may show whether it is right.")
+            if let mark = Self.verdicts.first(where: plainText.lowercased().containsBytes) {
+                let message =
+                    "the handout would show whether this choice is right: remove '\(mark)'"
+                leaks.append(LessonError(line: item.line, message))
             }
         }
     }

@@ -4,19 +4,17 @@ import Text
 
 /// The last step in making a `Handout`: a search for answers that have stayed in it.
 ///
-/// An answer that the lesson's parser still finds is an error. Text that only looks like an answer,
-/// such as `Answers: B, C`, gets a warning.
+/// It looks for answers that the lesson's parser still finds, and for *leaks*: text that looks like
+/// an answer, such as `Answers: B, C`. A handout cannot be taken back, so either prevents it.
 struct HandoutCheck {
     let text: String
     /// The lines of the copy by their numbers in the author's lesson; nil for a removed line. A
     /// rewritten code block is a single entry with line breaks.
     let lines: [String?]
 
-    /// Parses the copy, and returns the warnings about it. Throws unless it has the chapters of
-    /// `lesson`, and none of its answers.
-    func verify(against lesson: Lesson) throws(LessonError) -> [String] {
-        var warnings = answerKeyWarnings
-
+    /// Parses the copy, and returns its leaks. Throws unless it has the chapters of `lesson`, and
+    /// none of its answers.
+    func leaks(of lesson: Lesson) throws(LessonError) -> [LessonError] {
         // The copy may refer to files in the lesson's folder. A built-in lesson has no path, so
         // its copy may refer to none.
         let files = lesson.path.map { FileScope.folder($0.pathParts.folder) } ?? .nowhere
@@ -34,44 +32,62 @@ struct HandoutCheck {
                     line: original.line,
                     "the answer cannot be removed from this chapter: write it in plain Markdown")
             }
-            if let warning = quotedSolutionWarning(for: original) { warnings.append(warning) }
         }
-        return warnings
+
+        // A lesson that asks nothing has no answer to give away.
+        guard lesson.chapters.contains(where: \.hasQuestionOrPuzzle) else { return [] }
+        return lines.enumerated().compactMap { number, line in
+            // A rewritten code block has only the fields that its run needs.
+            guard let line, !line.containsBytes("\n"), let leak = Self.leak(in: line, of: lesson)
+            else { return nil }
+            return LessonError(
+                line: number,
+                "the handout would keep \(leak): reword the line, or put it between <!-- and -->")
+        }
     }
 
-    private var answerKeyWarnings: [String] {
-        var warnings: [String] = []
-        for (number, line) in lines.enumerated() {
-            guard let line else { continue }
-
-            let isCodeBlock = line.containsBytes("\n")
-            guard !isCodeBlock, Self.looksLikeAnswerKey(line) else { continue }
-            warnings.append("Line \(number) stays, and may give an answer away: \(line.excerpt).")
+    /// Returns the words for the answer that `line` gives away; nil if it gives none.
+    private static func leak(in line: String, of lesson: Lesson) -> String? {
+        let lineWords = words(in: line)
+        for chapter in lesson.chapters {
+            let solutionWords = words(in: chapter.puzzle?.solution ?? "")
+            if !solutionWords.isEmpty, lineWords.firstRange(of: solutionWords) != nil {
+                return "the solution of \(chapter.name)"
+            }
         }
-        return warnings
+
+        guard looksLikeAnswerKey(line) || statesAnswer(lineWords) else { return nil }
+        return "\(line.excerpt), which looks like an answer"
     }
 
-    /// Returns true for a line such as `**Answer key:** B`: it has a colon, and begins with a label
-    /// of one or two words that speaks of answers or solutions.
+    private static let nouns: Set<Substring> = ["answer", "answers", "solution", "solutions"]
+    private static let qualifiers: Set<Substring> = ["the", "correct", "right", "sample", "key"]
+
+    private static func words(in text: some StringProtocol) -> [Substring] {
+        text.lowercased().split { !$0.isLetter && !$0.isNumber }
+    }
+
+    /// Returns true for a line such as `**Answer key:** B`: it has a colon, and begins with a short
+    /// label that speaks of answers or solutions. `Your answer: ___` is a blank to fill in.
     private static func looksLikeAnswerKey(_ line: String) -> Bool {
-        guard line.containsBytes(":") else { return false }
+        guard let colon = line.firstIndex(of: ":") else { return false }
+
+        let rest = line[colon...]
+        let isBlank = rest.contains("___") && words(in: rest).isEmpty
 
         // A remark in brackets is not part of the label: `Answers (for teachers): B`.
-        let maxLabelLength = 200
-        let label = line.prefix(maxLabelLength).prefix { $0 != ":" && $0 != "(" }
-        let words = label.lowercased().split { !$0.isLetter && !$0.isNumber }
-
-        let nouns: Set<Substring> = ["answer", "answers", "solution", "solutions"]
-        return words.count <= 2 && words.contains(where: nouns.contains)
+        let label = words(in: line[..<colon].prefix { $0 != "(" })
+        let isShort = label.count <= 2 || label.count(where: { !qualifiers.contains($0) }) == 1
+        return isShort && label.contains(where: nouns.contains) && !isBlank
     }
 
-    /// Returns a warning if some text, such as a hint, quotes the solution of the chapter's puzzle.
-    private func quotedSolutionWarning(for chapter: Chapter) -> String? {
-        guard let solution = chapter.puzzle?.solution,
-            let number = lines.firstIndex(where: { $0?.containsBytes(solution) ?? false })
-        else { return nil }
-
-        return "The text that stays from line \(number) has the solution of \(chapter.name)."
+    /// Returns true for the words of `The answer is about 600 ms`, in which a number soon follows.
+    private static func statesAnswer(_ words: [Substring]) -> Bool {
+        words.indices.contains { index in
+            let following = words.dropFirst(index + 1).prefix(3)
+            return nouns.contains(words[index]) && following.first == "is"
+                && following.contains { $0.contains(where: \.isNumber) }
+        }
     }
 }
 

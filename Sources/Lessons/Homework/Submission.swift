@@ -31,6 +31,10 @@ package struct Submission: Hashable, Sendable {
     package var file = ""
     /// The reason why a file or an attachment, which may have a solution, was not read.
     package var readFailure: String?
+    /// Nil if the text leaves no doubt about the student and the moves.
+    package var doubt: Doubt?
+    /// True if the name is that of the file or the folder, so that no namesake can have written it.
+    package var isNamedByFile = false
 
     /// The line, with its file if it has one: `12` or `ada.txt:1`.
     package var sourceLocation: String { file.isEmpty ? "\(line)" : "\(file):\(line)" }

@@ -7,7 +7,7 @@ import Text
 /// The answers of a class: a table from a form or a spreadsheet, a list, a chat log or e-mails.
 ///
 /// Exports differ too much for a fixed list of formats. The file is therefore read heuristically,
-/// and doubts become `warnings`. The first reader that accepts the text is used:
+/// and a guess is marked with a `Doubt`. The first reader that accepts the text is used:
 ///
 /// 1. `MailMessage`, for saved e-mails;
 /// 2. `SubmissionTable`, for rows such as `Ada,a@x.org,link n0 n6` below a header;
@@ -37,8 +37,8 @@ package struct SubmissionFile: Sendable {
     package private(set) var columnSummary: String?
     /// True for a table in which neither the teacher nor a heading identifies the names.
     package private(set) var isNameGuessed = false
-    /// Sentences about lines that could also be read in another way.
-    package private(set) var warnings: [String] = []
+    /// Sentences about text that is not graded, such as the teacher's column.
+    package private(set) var notes: [String] = []
 
     init() {}
 
@@ -87,8 +87,15 @@ package struct SubmissionFile: Sendable {
             throw ValidationError("it is no table with solutions, so it has no columns to choose")
         }
 
-        let nameless = submissions.filter { $0.student.isEmpty && $0.id.isEmpty && !$0.isRemark }
-        for line in Set(nameless.map(\.line)).sorted() { warn(line, "has no name") }
+        // If nobody has a name, the solutions are graded for their own sake.
+        let indices = submissions.indices.filter { !submissions[$0].isRemark }
+        let nameless = indices.filter {
+            submissions[$0].student.isEmpty && submissions[$0].id.isEmpty
+        }
+        guard nameless.count < indices.count else { return }
+        for index in nameless where submissions[index].solution != nil {
+            submissions[index].doubt = submissions[index].doubt ?? .noName
+        }
     }
 
     // MARK: E-mails
@@ -108,7 +115,7 @@ package struct SubmissionFile: Sendable {
         for message in messages {
             let contents = Self(message, scanner: scanner)
             submissions += contents.submissions
-            warnings += contents.warnings
+            notes += contents.notes
         }
     }
 
@@ -123,28 +130,22 @@ package struct SubmissionFile: Sendable {
 
         // The solution may be in a part that could not be read.
         guard let unreadPart = message.unreadParts.first else { return }
-        warn(message.line, "begins a message with \(unreadPart)")
+        note(message.line, "begins a message with \(unreadPart)")
 
-        if let index = submissions.firstIndex(where: { $0.solution == nil && $0.id == author.id }) {
+        for index in submissions.indices where submissions[index].id == author.id {
             submissions[index].readFailure = "the message has \(unreadPart)"
         }
     }
 
-    // MARK: Warnings
+    // MARK: Notes
 
-    /// Adds a warning such as `Line 2 has no name.`, whose `predicate` is `has no name`.
-    mutating func warn(_ line: Int, _ predicate: String) {
-        warnings.append("Line \(line) \(predicate).")
+    /// Adds a note such as `Line 2 has no moves.`, whose `predicate` is `has no moves`.
+    mutating func note(_ line: Int, _ predicate: String) {
+        notes.append("Line \(line) \(predicate).")
     }
 
-    mutating func warn(ofTeachersColumn name: String) {
-        warnings.append("Column \(name) is the teacher's, and is not graded.")
-    }
-
-    /// Warns that `solution` was taken from a sentence, such as `my answer is link n0 n6`.
-    mutating func warn(_ line: Int, ofSentenceWith solution: Submission.Solution) {
-        let moves = solution.moves ?? ""
-        warn(line, "is graded as \(moves.excerpt), which is part of a sentence")
+    mutating func note(onTeachersColumn name: String) {
+        notes.append("Column \(name) is the teacher's, and is not graded.")
     }
 
     // MARK: Folders
@@ -203,25 +204,30 @@ package struct SubmissionFile: Sendable {
 
         // Keep all solutions, and the rows of other students that a mail or a table names. The
         // author's files without a solution matter only if nothing else is left.
-        let keptRows = contents.rows.filter { $0.solution != nil || $0.student != author.student }
-        submissions += keptRows
+        var rows = contents.rows.filter { $0.solution != nil || $0.student != author.student }
 
         // A file that yields neither rows nor failures, such as the lesson itself, is no student's.
         let isFromStudent = isFolder || !contents.rows.isEmpty || !contents.failures.isEmpty
-        if keptRows.isEmpty && isFromStudent {
-            var row = contents.rows.first ?? author.placed(in: entry.terminalEscaped)
-            row.readFailure = contents.failures.first ?? row.readFailure
-            submissions.append(row)
+        let doubtfulRow = contents.rows.first { $0.student == author.student && $0.doubt != nil }
+        if !rows.contains(where: { $0.student == author.student }), let doubtfulRow {
+            rows.append(doubtfulRow)
+        } else if rows.isEmpty && isFromStudent {
+            rows = [contents.rows.first ?? author.placed(in: entry.terminalEscaped)]
         }
+
+        for index in rows.indices where rows[index].student == author.student {
+            rows[index].isNamedByFile = true
+            rows[index].readFailure = contents.failures.first ?? rows[index].readFailure
+        }
+        submissions += rows
 
         if !contents.failures.isEmpty {
             let reasons = contents.failures.listed(atMost: 3, separator: "; ")
-            warnings.append("Not read in \(entry.terminalEscaped): \(reasons).")
+            notes.append("Not read in \(entry.terminalEscaped): \(reasons).")
         }
     }
 
-    /// Reads the file `entry`, or the files below it in breadth-first order, and adds their
-    /// warnings.
+    /// Reads the file `entry`, or the files below it in breadth-first order, and adds their notes.
     private mutating func readFiles(
         of entry: String, in root: String, by author: Submission, scanner: SolutionScanner
     ) -> EntryContents {
@@ -243,11 +249,11 @@ package struct SubmissionFile: Sendable {
                 // A lesson is a Markdown file with code blocks of the language `gossip`.
                 let isLesson = text.containsBytes("```gossip")
                 if isLesson {
-                    warnings.append("\(shownName) is a lesson, and is not graded.")
+                    notes.append("\(shownName) is a lesson, and is not graded.")
                     continue
                 }
                 let file = Self(text, by: author, scanner: scanner)
-                warnings += file.warnings.map { "\(shownName): \($0)" }
+                notes += file.notes.map { "\(shownName): \($0)" }
                 contents.rows += file.submissions.map { $0.placed(in: shownName) }
             }
         }
@@ -287,28 +293,29 @@ package struct SubmissionFile: Sendable {
         {
             self = file
         } else {
-            self = SubmissionListParser(text.withoutHTML, scanner: scanner, author: author).file
-            replaceOnlyOtherName(with: author)
+            self = Self(message: text.withoutHTML, by: author, scanner: scanner)
         }
     }
 
-    /// Gives solutions to the author if the file has them under exactly one other name: in
-    /// `ada99.txt`, the line `Ada: link n0 n6` counts for `ada99`. If the file has several other
-    /// names, each of those students keeps their solutions.
-    private mutating func replaceOnlyOtherName(with author: Submission) {
-        let namedSolutions = submissions.filter { $0.solution != nil && !$0.student.isEmpty }
-        let otherNames = Set(namedSolutions.map(\.student)).subtracting([author.student])
-        guard otherNames.count == 1, let otherName = otherNames.first else { return }
+    /// Reads `text` as a message from `author`. If all its solutions have one other name, that is
+    /// the author's: in `ada99.txt`, the line `Ada: link n0 n6` counts for `ada99`.
+    private init(message text: String, by author: Submission, scanner: SolutionScanner) {
+        self = SubmissionListParser(text, scanner: scanner, author: author).file
 
-        for index in submissions.indices where submissions[index].student == otherName {
-            submissions[index].student = author.student
-            submissions[index].id = author.id
+        let solutions = submissions.filter { $0.solution != nil }
+        guard let name = solutions.first(where: { $0.student != author.student })?.student else {
+            return
         }
+        let doubt = Doubt.otherName(name, sender: author.student)
+        guard solutions.allSatisfy({ $0.doubt == doubt }) else { return }
 
-        // The parser's warnings that a line counts for the other name no longer hold.
-        warnings.removeAll { $0.containsBytes("counts for \(otherName.excerpt)") }
-        warnings.append(
-            "The solution of \(otherName.excerpt) counts for \(author.student.excerpt).")
+        var signer = author
+        signer.student = name
+        self = SubmissionListParser(text, scanner: scanner, author: signer).file
+        for index in submissions.indices where submissions[index].student == name {
+            submissions[index].student = author.student
+        }
+        notes.append("The solution of \(name.excerpt) counts for \(author.student.excerpt).")
     }
 
     // MARK: Authors

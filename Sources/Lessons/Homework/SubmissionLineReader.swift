@@ -16,6 +16,8 @@ struct SubmissionLineReader {
         var text: String
         /// True if the line begins with `>`, as in a reply.
         let isQuoted: Bool
+        /// Nil unless a line that was joined to this one could also be something else.
+        var doubt: Doubt?
 
         fileprivate init(_ source: String, number: Int) {
             let plain = source.withoutHTML.onOneLine.withASCIIPunctuation.trimmed.unicodeScalars
@@ -23,6 +25,11 @@ struct SubmissionLineReader {
             // U+200E is the invisible left-to-right mark.
             text = String(plain.drop { "> \u{200E}".unicodeScalars.contains($0) })
             isQuoted = plain.first == ">"
+        }
+
+        /// Returns a submission of `student` in this line, without a solution.
+        func emptyRow(of student: String) -> Submission {
+            Submission(line: number, student: student.terminalEscaped)
         }
     }
 
@@ -54,8 +61,7 @@ struct SubmissionLineReader {
     var upcomingText: String { unread.first?.text ?? "" }
 
     /// Returns the next line, joined with the lines that continue its solution; nil at the end.
-    /// Warns if those lines could also be something else.
-    mutating func next(addingWarningsTo file: inout SubmissionFile) -> Line? {
+    mutating func next() -> Line? {
         guard let first = unread.popFirst() else { return nil }
 
         var joined = first
@@ -82,12 +88,9 @@ struct SubmissionLineReader {
         }
 
         if let line = firstDoubtfulMoves {
-            file.warn(
-                line.number,
-                "adds \(line.text.excerpt) to the moves above it, but may be another solution")
-        }
-        if let line = firstWrappedLine, !endsInFinishedCommand(joined.text) {
-            file.warn(line.number, "adds \(line.text.excerpt) to the unfinished command above it")
+            joined.doubt = .mayBeAnotherSolution(line: line.text)
+        } else if let line = firstWrappedLine, !endsInFinishedCommand(joined.text) {
+            joined.doubt = .unfinishedCommand(line: line.text)
         }
         return joined
     }

@@ -1,3 +1,5 @@
+import Lessons
+
 extension SubmissionListParser {
     /// The student who was named last. A solution without a name of its own counts for this
     /// student, as `link n3 n9` does for Bob:
@@ -23,8 +25,17 @@ extension SubmissionListParser {
         var row: Submission
         /// The names of the puzzles for which the student has given a solution so far.
         var puzzles: Set<String> = []
+        /// The moves of the latest solution; empty if there is none.
+        var latestMoves = ""
 
         var hasSolution: Bool { !puzzles.isEmpty }
+
+        /// True for `Bob` and `Bob: see below`, but not for `Bob: too hard`.
+        var announcesSolution: Bool {
+            let text = row.textInsteadOfSolution.lowercased()
+            let pointsDown = text.isEmpty || text.hasSuffix(":") || text.containsBytes("below")
+            return pointsDown && !isSender
+        }
 
         var isSender: Bool { if case .message = kind { true } else { false } }
 

@@ -11,8 +11,8 @@ import Text
 ///
 /// The result has a *row*, a `Submission`, for each solution that the `SolutionScanner` finds.
 ///
-/// An `Owner` who gets no solution still gets a row. Doubts about whom a line belongs to become
-/// warnings.
+/// An `Owner` who gets no solution still gets a row. A row that could be read in another way has a
+/// `Doubt`.
 struct SubmissionListParser {
     private typealias Line = SubmissionLineReader.Line
     private typealias Match = SolutionScanner.Match
@@ -31,13 +31,14 @@ struct SubmissionListParser {
 
         var reader = SubmissionLineReader(
             text, scanner: scanner, skipsBlankLines: author != nil, fixedNumber: line)
-        while let current = reader.next(addingWarningsTo: &file) {
+        while let current = reader.next() {
             read(current, before: reader.upcomingText)
+            if let doubt = current.doubt, isSolutionAwaited { owner?.row.doubt = doubt }
         }
         endOwner()
 
         sortRowsByLine()
-        if author == nil { warnIfNamesFollowSolutions() }
+        if author == nil { checkNamesPrecedeSolutions() }
     }
 
     /// Restores the order of the text: a row without a solution is added only when its owner ends.
@@ -48,15 +49,15 @@ struct SubmissionListParser {
         file.submissions = sorted.map(\.element)
     }
 
-    /// Warns if the first row has no name and the last has no solution. That happens if each name
-    /// is below its solution, and then each solution counts for the wrong student.
-    private mutating func warnIfNamesFollowSolutions() {
-        let rows = file.submissions.filter { !$0.isRemark }
-        guard let first = rows.first, let last = rows.last else { return }
+    /// Doubts all rows if the first has no name and the last has no solution. That happens if each
+    /// name is below its solution, and then each solution would count for the wrong student.
+    private mutating func checkNamesPrecedeSolutions() {
+        let indices = file.submissions.indices.filter { !file.submissions[$0].isRemark }
+        guard let first = indices.first, let last = indices.last,
+            file.submissions[first].student.isEmpty, file.submissions[last].solution == nil
+        else { return }
 
-        if first.student.isEmpty, last.solution == nil {
-            file.warn(first.line, "is above the first name: put each name before its solution")
-        }
+        for index in indices { file.submissions[index].doubt = .namesMayFollow }
     }
 
     // MARK: Kinds of lines
@@ -107,13 +108,13 @@ struct SubmissionListParser {
         let title = line.text.drop { $0 == "#" }.trimmed
         let name = scanner.studentName(in: title)
         if name.mayBeStudentName {
-            replaceOwner(with: Owner(kind: .heading, row: emptyRow(of: name, in: line)))
+            replaceOwner(with: Owner(kind: .heading, row: line.emptyRow(of: name)))
         }
     }
 
     /// Reads a line such as `[10:02] Ada: link n0 n6`.
     private mutating func beginMessage(with header: MessageHeader, in line: Line) {
-        var row = emptyRow(of: header.sender, in: line)
+        var row = line.emptyRow(of: header.sender)
         row.id = header.address.terminalEscaped
         row.textInsteadOfSolution = header.text
 
@@ -141,11 +142,9 @@ struct SubmissionListParser {
         let isBelowHeading = isSolutionAwaited && owner?.kind == .heading
         let namesNewOwner = isBelowHeading ? name.mayBeStudentName : !name.isEmpty
         if namesNewOwner {
-            replaceOwner(with: Owner(kind: .label, row: emptyRow(of: name, in: line)))
-        } else {
-            reconsiderOwner(ofNameless: matches, in: line)
+            replaceOwner(with: Owner(kind: .label, row: line.emptyRow(of: name)))
         }
-        addToOwner(matches, in: line)
+        addToOwner(matches, in: line, doubt: namesNewOwner ? nil : doubt(aboutNameless: matches))
     }
 
     /// Returns the name before the first solution, or else the name after the only one, as in
@@ -160,54 +159,46 @@ struct SubmissionListParser {
         return nameAfter.mayBeStudentName ? nameAfter : ""
     }
 
-    /// Ends the owner if solutions without a name are probably another student's, and warns if they
-    /// could be:
-    ///
-    ///     the owner                     for a new puzzle        for the same puzzle again
-    ///     a heading, `Ada`              stays                   stays, with a warning
-    ///     a label, `Ada: link n0 n6`    stays, with a warning   ends
-    private mutating func reconsiderOwner(ofNameless matches: [Match], in line: Line) {
-        guard let owner else { return }
+    /// Returns a doubt if solutions without a name could be another student's than the owner's.
+    /// Only a heading such as `Ada` stands for the lines below it, with one solution per puzzle.
+    private func doubt(aboutNameless matches: [Match]) -> Doubt? {
+        guard let owner else { return nil }
 
-        // A second solution of one puzzle is more likely that of a student without a name.
+        let isAwaited = !owner.hasSolution && owner.announcesSolution
         let repeatsPuzzle = matches.contains { owner.puzzles.contains($0.solution.puzzleName) }
-        if owner.kind == .label, repeatsPuzzle {
-            endOwner()
-        } else if owner.kind == .label || repeatsPuzzle {
-            let student = "\(owner.row.student.excerpt) of line \(owner.row.line)"
-            file.warn(line.number, "has no name, and counts for \(student)")
-        }
+        let isOwners = isAwaited || (owner.kind == .heading && !repeatsPuzzle)
+        return isOwners ? nil : .followsSolution(of: owner.row.student)
     }
 
     /// Reads solutions within a message, by the first rule that applies:
     ///
-    /// 1. After another student's name, as in `Bob: link n3 n9`, they count for that student.
+    /// 1. After another student's name, as in `Bob: link n3 n9`, they are in doubt for both.
     /// 2. If the sender quotes them, as in `> link n0 n6`, they are not graded.
     /// 3. They count for the sender.
     private mutating func readSolutionsInMessage(
         _ matches: [Match], in line: Line, from sender: Owner
     ) {
-        let senderName = sender.row.student.excerpt
         if let name = otherStudent(before: matches[0], in: line, sender: sender.row) {
-            file.warn(line.number, "counts for \(name.excerpt), in the text of \(senderName)")
-            add(matches, to: emptyRow(of: name, in: line), in: line)
+            let doubt = Doubt.otherName(name, sender: sender.row.student)
+            add(matches, to: line.emptyRow(of: name), in: line, doubt: doubt)
+            addToOwner(matches, in: line, doubt: doubt)
             return
         }
 
         // If the message's header is quoted too, the quoted lines are the sender's own.
         if line.isQuoted, !sender.isSenderOfQuotation {
-            file.warn(
-                line.number,
-                "has a quoted solution in the text of \(senderName), which is not graded")
+            let name = sender.row.student.excerpt
+            file.note(
+                line.number, "has a quoted solution in the text of \(name), which is not graded")
+            // This row is listed only if the sender gives no solution.
+            owner?.row.doubt = .onlyQuoted
             return
         }
 
         // Further bare moves for the same puzzle could continue the sender's earlier solution.
         let isCommand = line.text.containsBytes(SolutionScanner.solutionOption)
-        if !isCommand, sender.puzzles.contains(matches[0].solution.puzzleName) {
-            file.warn(line.number, "is another attempt of \(senderName), but may be more moves")
-        }
-        addToOwner(matches, in: line)
+        let mayContinue = !isCommand && sender.puzzles.contains(matches[0].solution.puzzleName)
+        addToOwner(matches, in: line, doubt: mayContinue ? .mayBeMoreMoves : nil)
     }
 
     /// Returns the name before `match`; nil if there is none, or if it is the sender's own.
@@ -239,7 +230,7 @@ struct SubmissionListParser {
     ///
     /// 1. `Email: a@x.org` or `Answer: too hard` adds to an owner who awaits a solution.
     /// 2. `Ada` or `Ada: too hard` names the next owner.
-    /// 3. `I added link n0 n6` may be the solution that the owner awaits.
+    /// 3. `I added link n0 n6` may be a solution of the owner.
     /// 4. Any other line is a remark.
     private mutating func readLineWithoutSolution(_ line: Line) {
         // The caption is the text before the colon, as in `Answer: too hard`, or else the whole
@@ -256,78 +247,46 @@ struct SubmissionListParser {
             return
         }
 
-        let row = candidateRow(in: line, labeled: labeled, caption: caption)
+        let row = scanner.candidateRow(in: line, labeled: labeled, caption: caption)
         if row.student.mayBeStudentName {
             let kind: Owner.Kind = row.textInsteadOfSolution.isEmpty ? .heading : .label
             replaceOwner(with: Owner(kind: kind, row: row))
-        } else if isSolutionAwaited, scanner.solution(inSentence: line.text) != nil {
+        } else if owner != nil, scanner.solution(inSentence: line.text) != nil {
             readSentence(line)
         } else {
-            let remark = line.text.withoutQuotesAndBullets.terminalEscaped
-            file.submissions.append(Submission(line: line.number, student: remark, isRemark: true))
+            var remark = line.emptyRow(of: line.text.withoutQuotesAndBullets)
+            remark.doubt = line.doubt
+            remark.isRemark = line.doubt == nil
+            file.submissions.append(remark)
         }
-    }
-
-    /// Returns the row of the student whom `line` may name, as `Ada` and `Ada: too hard` do.
-    private func candidateRow(in line: Line, labeled: LabeledText?, caption: ColumnHeading)
-        -> Submission
-    {
-        var row = emptyRow(of: scanner.studentName(in: line.text), in: line)
-        if let labeled {
-            // In `Name: Ada`, the text after the colon is the name itself.
-            if !caption.isName { row.textInsteadOfSolution = labeled.text }
-            return row
-        }
-
-        // Neither a name such as `Lovelace, Ada` nor a title such as `Name, Solution` is split into
-        // a student and a text.
-        if row.student.mayBeStudentName || caption.isTitle { return row }
-        return rowFromCells(of: line) ?? row
-    }
-
-    /// Splits `Ada,it is too hard` into a name and a text; nil if the line has no separator.
-    private func rowFromCells(of line: Line) -> Submission? {
-        func isSeparator(_ character: Character) -> Bool { ",;\t".contains(character) }
-
-        // In a table without a header, a time or an address may precede the name, which then
-        // extends to the last separator: `ada@example.org,Ada,it is too hard`.
-        let text = line.text
-        let firstCell = String(text.prefix { !isSeparator($0) }).withoutQuotesAndBullets
-        let nameHasSeveralCells = firstCell.isEmailAddress || MessageHeader.isTime(firstCell)
-        let endOfName =
-            nameHasSeveralCells
-            ? text.lastIndex(where: isSeparator) : text.firstIndex(where: isSeparator)
-        guard let endOfName else { return nil }
-
-        var row = emptyRow(of: scanner.studentName(in: String(text[..<endOfName])), in: line)
-        row.textInsteadOfSolution = text[endOfName...].dropFirst().trimmed
-        return row
     }
 
     /// Reads a line that is no solution, but may have moves among its words: `I added link n0 n6`.
     ///
     /// If the line mentions a move, the program or a node (`n6`), it is kept as the owner's
     /// `textInsteadOfSolution`. Should the owner end without a solution, `replaceOwner` takes the
-    /// moves from that text. An owner who has moves already keeps them, and later moves only cause
-    /// a warning.
+    /// moves from that text. After a solution, other moves become a doubtful row.
     private mutating func readSentence(_ line: Line) {
         guard let owner else { return }
 
         let text = line.text
-        let hasMoves = scanner.solution(inSentence: text) != nil
-        let nodeName = #/\bn\d+\b/#
-        guard hasMoves || text.containsBytes("gossip-tui") || text.contains(nodeName) else {
-            return
+        let solution = scanner.solution(inSentence: text)
+        if owner.hasSolution {
+            guard let solution, !repeatsMoves(owner.latestMoves, in: solution) else { return }
+            add(solution, to: owner.row, in: line, doubt: .withinSentence)
+        } else if scanner.solution(inSentence: owner.row.textInsteadOfSolution) == nil {
+            let nodeName = #/\bn\d+\b/#
+            let isRelated = text.containsBytes("gossip-tui") || text.contains(nodeName)
+            if solution != nil || isRelated { self.owner?.row.textInsteadOfSolution = text }
         }
+    }
 
-        let ownerHasMoves =
-            owner.hasSolution
-            || scanner.solution(inSentence: owner.row.textInsteadOfSolution) != nil
-        if !ownerHasMoves {
-            self.owner?.row.textInsteadOfSolution = text
-        } else if hasMoves {
-            file.warn(line.number, "has moves in \(text.excerpt), which are not graded")
-        }
+    /// Returns true if a sentence has `moves` and no others, as in `link n0 n6 halves the ring`.
+    private func repeatsMoves(_ moves: String, in sentence: Submission.Solution) -> Bool {
+        guard let text = sentence.moves, text.hasPrefix(moves) else { return false }
+
+        let rest = text.dropFirst(moves.count)
+        return rest.first?.isNumber != true && scanner.solution(inSentence: String(rest)) == nil
     }
 
     // MARK: Owners
@@ -337,10 +296,6 @@ struct SubmissionListParser {
     private var isInMail: Bool { owner?.isSenderOfMail ?? false }
 
     private var isSolutionAwaited: Bool { owner?.puzzles.isEmpty ?? false }
-
-    private func emptyRow(of student: String, in line: Line) -> Submission {
-        Submission(line: line.number, student: student.terminalEscaped)
-    }
 
     private mutating func endOwner() { replaceOwner(with: nil) }
 
@@ -355,36 +310,42 @@ struct SubmissionListParser {
         if let solution = scanner.solution(inSentence: row.textInsteadOfSolution) {
             row.solution = solution
             row.textInsteadOfSolution = ""
-            file.warn(row.line, ofSentenceWith: solution)
-        } else if !previous.isSender, let nextRow = next?.row {
-            // The next owner may be a mistake: a title or a caption that stands between a name and
-            // its solution can look like a name, and then takes the solution.
-            file.warn(
-                row.line,
-                "has no solution of \(row.student.excerpt): check that \(nextRow.student.excerpt) "
-                    + "in line \(nextRow.line) is another student")
+            row.doubt = .withinSentence
+        } else if previous.announcesSolution, let next, !next.isSender {
+            // A title or a caption between a name and its solution can look like a name, and then
+            // takes the solution.
+            row.doubt = .nextNameMayBeTitle(next.row.student, after: row.student)
         }
         file.submissions.append(row)
     }
 
     /// Adds solutions of the owner, or solutions without a name if there is no owner.
-    private mutating func addToOwner(_ matches: [Match], in line: Line) {
-        add(matches, to: owner?.row ?? emptyRow(of: "", in: line), in: line)
+    private mutating func addToOwner(_ matches: [Match], in line: Line, doubt: Doubt? = nil) {
+        add(matches, to: owner?.row ?? line.emptyRow(of: ""), in: line, doubt: doubt)
         owner?.puzzles.formUnion(matches.map(\.solution.puzzleName))
+        if let moves = matches.last?.solution.moves { owner?.latestMoves = moves }
     }
 
-    /// Adds solutions of the student of `row`. Warns if a later solution in the line has a name and
-    /// a colon before it, since it may be another student's.
-    private mutating func add(_ matches: [Match], to row: Submission, in line: Line) {
-        file.submissions += matches.map {
-            Submission(line: line.number, student: row.student, id: row.id, solution: $0.solution)
-        }
-
-        for match in matches.dropFirst() where LabeledText(match.textBefore) != nil {
-            let name = scanner.studentName(in: match.textBefore)
-            if name.mayBeStudentName {
-                file.warn(line.number, "may also have a solution of \(name.excerpt)")
+    /// Adds solutions of the student of `row`. After a further name and a colon in the line, they
+    /// may be another student's.
+    private mutating func add(_ matches: [Match], to row: Submission, in line: Line, doubt: Doubt?)
+    {
+        var doubt = doubt
+        for (index, match) in matches.enumerated() {
+            if index > 0, LabeledText(match.textBefore) != nil {
+                let name = scanner.studentName(in: match.textBefore)
+                if name.mayBeStudentName { doubt = .nameWithinLine(name) }
             }
+            add(match.solution, to: row, in: line, doubt: doubt)
         }
+    }
+
+    private mutating func add(
+        _ solution: Submission.Solution, to row: Submission, in line: Line, doubt: Doubt?
+    ) {
+        file.submissions.append(
+            Submission(
+                line: line.number, student: row.student, id: row.id, solution: solution,
+                doubt: line.doubt ?? doubt))
     }
 }

@@ -182,7 +182,7 @@ struct SubmissionTable {
     // MARK: Submissions
 
     private struct Answers {
-        var solutions: [Submission.Solution] = []
+        var solutions: [(solution: Submission.Solution, doubt: Doubt?)] = []
         /// The first cell in a column of solutions that has other text; empty if there is none.
         var textWithoutMoves = ""
     }
@@ -200,33 +200,28 @@ struct SubmissionTable {
         let columns = try SubmissionColumns(of: repaired, chosen: chosen)
 
         var file = SubmissionFile(withColumns: columns)
-        warnOfUngradedSolutions(columns, in: &file)
-        for row in repaired.body { read(row, columns, into: &file) }
-        return file
-    }
-
-    /// Warns of solutions in the rows above the header, and in the teacher's columns, such as
-    /// "Right answer 1".
-    private func warnOfUngradedSolutions(
-        _ columns: SubmissionColumns, in file: inout SubmissionFile
-    ) {
-        for row in titles where row.cells.contains(where: scanner.hasSolution) {
-            file.warn(row.line, "is above the header, and is not graded")
-        }
-
         for column in columns.ignoredColumns {
             guard body.contains(where: { scanner.hasSolution($0[column]) }) else { continue }
-            file.warn(ofTeachersColumn: displayName(ofColumn: column))
+            file.note(onTeachersColumn: displayName(ofColumn: column))
         }
+
+        // A solution above the header may be a student's, or the teacher's example.
+        for row in titles where row.cells.contains(where: scanner.hasSolution) {
+            file.submissions.append(
+                Submission(
+                    line: row.line, student: studentName(in: row, columns),
+                    id: studentID(in: row, columns), doubt: .aboveHeader))
+        }
+        for row in repaired.body { read(row, columns, into: &file) }
+        return file
     }
 
     private func read(_ row: Row, _ columns: SubmissionColumns, into file: inout SubmissionFile) {
         let student = studentName(in: row, columns)
         let id = studentID(in: row, columns)
-        let answers = readAnswers(in: row, columns, addingWarningsTo: &file)
-        if row.cells.count > headings.count {
-            file.warn(row.line, "has more cells than the header")
-        }
+        let answers = readAnswers(in: row, columns)
+        let hasExtraCells = row.cells.dropFirst(headings.count).contains { !$0.isEmpty }
+        let rowDoubt: Doubt? = hasExtraCells ? .extraCells : nil
 
         guard !answers.solutions.isEmpty else {
             // A row such as `# late` or `Overall average` is a remark, and stands for no student.
@@ -235,15 +230,17 @@ struct SubmissionTable {
                 Submission(
                     line: row.line, student: student, id: id,
                     textInsteadOfSolution: answers.textWithoutMoves,
-                    isRemark: isComment || ColumnHeading(student).isTitle))
+                    isRemark: isComment || ColumnHeading(student).isTitle, doubt: rowDoubt))
             return
         }
 
         if !answers.textWithoutMoves.isEmpty {
-            file.warn(row.line, "has no moves in \(answers.textWithoutMoves.excerpt)")
+            file.note(row.line, "has no moves in \(answers.textWithoutMoves.excerpt)")
         }
         file.submissions += answers.solutions.map {
-            Submission(line: row.line, student: student, id: id, solution: $0)
+            Submission(
+                line: row.line, student: student, id: id, solution: $0.solution,
+                doubt: $0.doubt ?? rowDoubt)
         }
     }
 
@@ -267,37 +264,37 @@ struct SubmissionTable {
 
     /// Reads commands in every column but the teacher's. In the columns of solutions, also reads
     /// bare moves, or else moves within a sentence (`my answer is link n0 n6`).
-    private func readAnswers(
-        in row: Row, _ columns: SubmissionColumns, addingWarningsTo file: inout SubmissionFile
-    ) -> Answers {
+    private func readAnswers(in row: Row, _ columns: SubmissionColumns) -> Answers {
         var answers = Answers()
-        var lastColumnOfPuzzle: [String: Int] = [:]
+        var latestByPuzzle: [String: (column: Int, moves: String?)] = [:]
         for column in row.cells.indices where !columns.ignoredColumns.contains(column) {
             let cell = row[column]
             let heading = header[column]
 
+            var doubt: Doubt?
             var solutions = scanner.commands(in: cell, below: heading).map(\.solution)
             if solutions.isEmpty, columns.solutionColumns.contains(column), !cell.isBlankCell {
                 if let solution = scanner.bareSolution(in: cell, below: heading) {
                     solutions = [solution]
                 } else if let solution = scanner.solution(inSentence: cell, below: heading) {
                     solutions = [solution]
-                    file.warn(row.line, ofSentenceWith: solution)
+                    doubt = .withinSentence
                 } else if answers.textWithoutMoves.isEmpty {
                     answers.textWithoutMoves = cell
                 }
             }
-            answers.solutions += solutions
 
             // An empty name is an unknown puzzle.
-            for puzzle in solutions.map(\.puzzleName) where !puzzle.isEmpty {
-                if let earlier = lastColumnOfPuzzle[puzzle], earlier != column {
-                    let both =
-                        "\(displayName(ofColumn: earlier)) and \(displayName(ofColumn: column))"
-                    file.warn(row.line, "has solutions of one puzzle in \(both)")
+            for solution in solutions where !solution.puzzleName.isEmpty {
+                if let earlier = latestByPuzzle[solution.puzzleName], earlier.column != column,
+                    earlier.moves != solution.moves
+                {
+                    doubt = .twoColumns(
+                        displayName(ofColumn: earlier.column), displayName(ofColumn: column))
                 }
-                lastColumnOfPuzzle[puzzle] = column
+                latestByPuzzle[solution.puzzleName] = (column, solution.moves)
             }
+            answers.solutions += solutions.map { ($0, doubt) }
         }
         return answers
     }
