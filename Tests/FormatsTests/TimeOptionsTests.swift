@@ -24,10 +24,10 @@ import Testing
                 == scenarios[0])
     }
 
-    @Test func latenciesAreRoundedToMilliseconds() throws {
-        for (text, latency) in [("0.6", 1), ("45.3", 45), ("1499us", 1), ("0.4", 0)] {
+    @Test func latenciesKeepTheirMicroseconds() throws {
+        for (text, latency) in [("0.6", 600), ("45.3", 45_300), ("1499us", 1_499), ("0.4", 400)] {
             let scenario = try ScenarioOptions.parse(reading: ["--latency", text]).scenario()
-            #expect(scenario.network.latency.meanMilliseconds == latency)
+            #expect(scenario.network.latency.mean == .microseconds(Int64(latency)))
         }
     }
 

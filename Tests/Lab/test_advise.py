@@ -14,7 +14,7 @@ CLUSTER = (
 def test_an_answer_counts_the_runs_that_meet_the_goal():
     missed = run("advise", *CLUSTER, "--goal", "max <= 700ms")
     assert missed.returncode == 1 and "NONE" in missed.stdout
-    assert re.search(r"meets the goal in only \d+ of \d+ runs", missed.stdout)
+    assert re.search(r"meets the goal in \d+ of \d+ runs", missed.stdout)
     assert "in 10 of 10 runs" in output("advise", *CLUSTER, "--goal", "max <= 1500ms")
 
 

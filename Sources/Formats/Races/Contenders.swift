@@ -33,7 +33,8 @@ package struct Contenders: Hashable, Sendable {
     ///
     /// `commands` is the text of `--do`: commands such as `kill n3` for the clusters of all
     /// contenders; nil if there is none. Throws a `ValidationError` about the first mistake. A run
-    /// without an end, or an option without an effect, is a mistake unless the race `isInteractive`.
+    /// without an end, or an option without an effect, is a mistake unless the race
+    /// `isInteractive`.
     package init(
         _ arguments: [String], program: String, commands: String? = nil,
         isInteractive: Bool = false

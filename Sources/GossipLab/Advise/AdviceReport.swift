@@ -150,9 +150,9 @@ struct AdviceReport {
         return TimeSpan.milliseconds(Int64(longest)).adaptiveUnitText
     }
 
-    /// Returns words such as `meets the goal in 97 of 100 runs`, or `… in only 5 of 8 runs`.
+    /// Returns words such as `meets the goal in 97 of 100 runs`.
     func tallyText(of trial: Trial) -> String {
-        "meets \(goalWords) in \(trial.meetsGoals ? "" : "only ")\(trial.tally.text)"
+        "meets \(goalWords) in \(trial.tally.text)"
     }
 
     var goalWords: String { search.goals.count == 1 ? "the goal" : "all goals" }

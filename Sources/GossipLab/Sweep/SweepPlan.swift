@@ -79,8 +79,8 @@ struct SweepPlan {
         seeds = needsFewSeeds ? Array(allSeeds.prefix(Self.fewSeedCount)) : allSeeds
     }
 
-    /// Throws a `ValidationError` if a typed value is ambiguous, or has no effect in any combination.
-    /// With `--do`, a command may yet give most options an effect.
+    /// Throws a `ValidationError` if a typed value is ambiguous, or has no effect in any
+    /// combination. With `--do`, a command may yet give most options an effect.
     func checkTypedOptions() throws {
         for value in settingsPerValue {
             let settings = givenSettings.adding(value)

@@ -114,7 +114,7 @@ struct AdviceTests {
 
     @Test func `an answer names the time-out that goes with its probe interval`() throws {
         let text = try Self.answer(["--node-count", "8"], ["detect <= 2s"])
-        #expect(text.contains(/ANSWER +probe_interval 500ms, .*, probe_timeout 250ms/), "\(text)")
+        #expect(text.contains(/ANSWER +probe_interval 200ms, .*, probe_timeout 100ms/), "\(text)")
     }
 
     @Test func `Alertmanager has no line for changes that it does not gossip`() throws {

@@ -70,7 +70,7 @@ import Testing
         scenario.workload.timeLimit = nil
         var history = RunHistory(scenario)
         history.advance(to: .zero + .seconds(1))
-        history.apply(.broadcast(NodeID(3)))
+        history.apply(.broadcast(at: NodeID(3)))
         let session = Session(
             scenario: scenario, entries: history.entries, end: history.end,
             digest: history.run.digest)
@@ -96,7 +96,7 @@ import Testing
             try Contenders([file.path, own.path], program: "race")
         } throws: { "\($0)".contains("give one for both") }
         let endless = try Contenders(
-            [file.path, own.path], program: "race", allowsNoTimeLimit: true)
+            [file.path, own.path], program: "race", isInteractive: true)
         #expect(endless.scenarios.allSatisfy { $0.workload.timeLimit == nil })
     }
 

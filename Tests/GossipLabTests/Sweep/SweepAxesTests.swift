@@ -49,11 +49,13 @@ struct SweepAxesTests {
         #expect(CombinationNames(report).variedOptions == ["value-size", "d", "idontwant"])
         let chart = TradeOffChart(report)
         #expect(chart.panels.map(\.name) == ["2kB", "128kB", "512kB"])
-        for series in chart.panels.flatMap(\.chart.series) {
-            #expect(series.points.map(\.label) == (4...12).map { "\($0)" })
-            // Sizes do not compete with each other.
-            #expect(
-                series.points.allSatisfy { ($0.rank == .front) == (series.name == "idontwant") })
+        for panel in chart.panels {
+            for series in panel.chart.series {
+                #expect(series.points.map(\.label) == (4...12).map { "\($0)" })
+                // Sizes do not compete with each other, and the model cannot judge the largest.
+                let isFront = series.name == "idontwant" && panel.name != "512kB"
+                #expect(series.points.allSatisfy { ($0.rank == .front) == isFront })
+            }
         }
         #expect(chart.svg.contains("Mean delivery latency against duplicates per node"))
     }
@@ -74,7 +76,7 @@ struct SweepAxesTests {
             .text(columns: 80, goals: GoalText.parse("delivery-mean <= 200ms"))
         for words in [
             "cheapest     2kB, d 4, idontwant: delivery-mean 152, 3 MB",
-            "cheapest     128kB, d 9, idontwant: ", "none         nearest is 512kB, d 12, ",
+            "cheapest     128kB, d 9, idontwant: ", "not judged   512kB: ",
         ] {
             #expect(text.contains(words), "\(text)")
         }

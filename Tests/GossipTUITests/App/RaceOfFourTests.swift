@@ -122,7 +122,9 @@ struct RaceOfFourTests {
     func `A topology counts as chosen only for the contenders that it was given to`(
         words: [String], expected: [Bool]
     ) throws {
-        #expect(try Contenders(words, program: "race").hasChosenTopology == expected)
+        #expect(
+            try Contenders(words, program: "race", isInteractive: true).hasChosenTopology
+                == expected)
     }
 
     @Test func `A fifth contender is refused`() {

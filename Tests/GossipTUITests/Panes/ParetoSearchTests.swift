@@ -83,7 +83,8 @@ import Testing
         front.search(for: try #require(NamedScenario.named("memberlist-lan")))
         let own = front.plan.scenarios[0]
         while front.isSearching {
-            front.add(front.remainingRuns.map { outcome(of: $0, isOwn: $0.seeded(own.seed) == own) })
+            front.add(
+                front.remainingRuns.map { outcome(of: $0, isOwn: $0.seeded(own.seed) == own) })
         }
         return front
     }

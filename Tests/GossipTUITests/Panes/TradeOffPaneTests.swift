@@ -91,7 +91,10 @@ import Testing
         let text = drawn(pane(run, front), columns: 100, rows: 20).text
         #expect(text.contains("true latency") && !text.contains("3e") && !text.contains("3d"))
         let name = try #require(front.best?.name)
-        #expect(text.hasSuffix("\(name)  5.00 messages  800 ms"), "\(text)")
+        let findings = "5.00 messages  800 ms  no slower in 20/20 runs"
+        #expect(text.hasSuffix(findings), "\(text)")
+        let wide = drawn(pane(run, front), columns: 120, rows: 20).text
+        #expect(wide.hasSuffix("\(name)  \(findings)"), "\(wide)")
         // Without room for names, the values are enough.
         let narrow = drawn(pane(run, front), columns: 50, rows: 12).text
         #expect(narrow.contains("\n200ms, 1 node, x"), "\(narrow)")

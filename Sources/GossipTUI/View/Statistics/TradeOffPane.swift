@@ -255,31 +255,34 @@ struct TradeOffPane: Pane {
         func fits(_ parts: [StyledText]) -> Bool { StyledText.joining(parts).columns <= columns }
 
         let progress = search.isSearching ? [progressBar] : []
-        let figures = Self.figures(of: combination.tradeOff)
-        let findings = figures + [Self.verdicts(on: combination.results)]
+        let findings =
+            Self.figures(of: combination.tradeOff) + [Self.verdicts(on: combination.results)]
 
         let fullName = StyledText.metric(combination.name)
         let shortName = StyledText.metric(combination.label)
-        let name = fits([fullName] + figures) ? fullName : shortName
+        let remark = searchAgainHint.columns > 0 ? searchAgainHint : Self.runCounts(of: combination)
 
         // The chart labels the selected point with its short name, so the line drops the name if
         // that makes room for the verdicts.
-        let withName = progress + [name] + findings
-        let withoutName = progress + findings
         let hasVerdicts = !combination.results.isEmpty
-        let dropsName = hasVerdicts && !fits(withName) && fits(withoutName)
-        let remarks = [Self.runCounts(of: combination), searchAgainHint]
-        return .joining((dropsName ? withoutName : withName) + remarks, within: columns)
+        let names = hasVerdicts ? [fullName, shortName, .empty] : [fullName, shortName]
+        let lines = [[remark], []].flatMap { remarks in
+            names.map { [progress, [$0], findings, remarks].flatMap(\.self) }
+        }
+        return .joining(
+            lines.first(where: fits) ?? progress + [shortName] + findings, within: columns)
     }
 
-    /// Returns the evidence for a combination: `no slower in 19 of 20 runs`, or `in 20 of 20 runs`
-    /// for the hardest challenge that it passes.
+    /// Returns the evidence for a combination: `no slower in 19/20 runs`, or `20/20 runs` for the
+    /// hardest challenge that it passes.
     private static func runCounts(of combination: ParetoFront.Point) -> StyledText {
-        if let tally = combination.noSlowerTally { return .faint("no slower in \(tally.text)") }
+        if let tally = combination.noSlowerTally {
+            return .faint("no slower in \(tally.fraction) runs")
+        }
 
         guard let passed = combination.results.first(where: { $0.overallVerdict == .passed })
         else { return .empty }
-        return .faint("in \(RunTally(passed.passedCount, of: passed.verdicts.count).text)")
+        return .faint("\(RunTally(passed.passedCount, of: passed.verdicts.count).fraction) runs")
     }
 
     /// Returns the verdicts and their provisos, such as "without partitions", in one piece, so that
