@@ -69,13 +69,14 @@ def views_of(path):
 def test_all_views_find_values_in_a_field_of_any_name():
     report, explanation, replay = views_of(flood_with_field("value", "seen"))
     assert "20.00 per value" in report and "unknown" not in report
+    assert "\npropagation  min " in report and re.search(r"\nload +\S+ op/s\n", report)
     assert "20 carried it: 4 useful, 6 redundant, 10 control" in explanation
     assert "6 redundant, 10 control" in replay
 
 
 def test_no_view_gives_times_or_outcomes_for_disguised_values():
     report, explanation, replay = views_of(flood_with_field("hex(value)", "int(seen, 16)"))
-    assert "by outcome   unknown" in report
+    assert "by outcome   unknown" in report and "propagation" not in report
     assert "value 3 reached every node\n" in explanation and "propagation" not in explanation
     assert "Unknown" in replay and "useful" not in replay and "median" not in replay
 

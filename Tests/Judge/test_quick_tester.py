@@ -107,7 +107,7 @@ def test_a_test_that_it_cannot_keep_up_with_blames_no_node(options):
 @pytest.mark.alone
 def test_values_that_circulate_need_no_optimized_build():
     ended = quick(*restless("loop"))
-    assert "values circulate for ever" in " ".join(ended.stdout.split()), ended.stdout
+    assert "values that they already know" in " ".join(ended.stdout.split()), ended.stdout
 
 
 @pytest.mark.alone

@@ -55,6 +55,7 @@ private struct ResultText {
             postponedCause,
             anomalies,
             otherMistakes,
+            Fact.lines("advice", paragraphs: run.adviceOnUnjudgedLimits),
             challengeLines,
             wrapped(statistics + notes),
             // A command or a path stays in one line, so that it can be copied.
@@ -168,9 +169,11 @@ private struct ResultText {
             return Fact("cause", mistake.sentence).lines() + details(of: mistake)
         }
 
-        // All missed limits are listed together, above the advice of the main one.
+        // All missed limits are listed together, after the habits that have led to them, and above
+        // the advice of the main one.
+        let causes = judgement.mistakes.filter(\.kind.isHabit) + missedLimits
         let advice = mistake.advice.split(separator: "\n").map(String.init)
-        return Fact.lines("cause", paragraphs: missedLimits.map(\.sentence))
+        return Fact.lines("cause", paragraphs: causes.map(\.sentence))
             + Fact.lines("advice", paragraphs: advice)
     }
 
@@ -188,14 +191,16 @@ private struct ResultText {
             in: run.plan.workload, run.plan.options, modelSource: modelSource)
     }
 
-    /// The mistakes that do not explain the verdict, the worst first. Missed limits are left to
-    /// `postponedCause`, and missing replies to the observation on open requests, if there is one.
+    /// The mistakes that do not explain the verdict, the worst first. Missed limits and their
+    /// habits are left to `postponedCause`, and missing replies to an observation on open requests.
     private var otherMistakes: [String] {
         let hasOpenRequests = run.observations.contains { $0.kind == .openRequests }
         let others = judgement.mistakes.filter { mistake in
             let explainsVerdict = mistake == mainMistake || isInReason(mistake)
             let repeatsObservation = mistake.kind == .noReply && hasOpenRequests
-            return !explainsVerdict && !repeatsObservation && !mistake.kind.isMissedLimit
+            let isAboutLimits =
+                mistake.kind.isMissedLimit || (mistake.kind.isHabit && !missedLimits.isEmpty)
+            return !explainsVerdict && !repeatsObservation && !isAboutLimits
         }
         return others.prefix(Self.maxOtherMistakes).flatMap { mistake in
             Fact("also", mistake.sentence).lines() + details(of: mistake)

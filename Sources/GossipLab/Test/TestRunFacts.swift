@@ -23,7 +23,8 @@ struct TestRunFacts {
         var facts: [Fact] = []
         if let messagesFact { facts.append(messagesFact) }
         facts += outcomeFacts
-        facts += [latencyFact, operationsFact, faultsFact, outagesFact].compactMap(\.self)
+        facts += [latencyFact, propagationFact, operationsFact, loadFact].compactMap(\.self)
+        facts += [faultsFact, outagesFact].compactMap(\.self)
         facts += untestedFaults.map { Fact("untested", $0) }
         return facts
     }
@@ -81,6 +82,34 @@ struct TestRunFacts {
         let latencies = verdict.findings.stableLatencies
         if latencies.isEmpty { return nil }
         return Fact("stable", Quantiles(sorted: latencies).text { "\($0)" } ?? "nothing")
+    }
+
+    /// The true time to the last node, which stable latencies only sample.
+    private var propagationFact: Fact? {
+        guard let times = run.trafficFindings?.propagation else { return nil }
+
+        let numbers = zip(Quantiles<Int>.shares, times.milliseconds).map { share, time in
+            "\(share.percentileLabel) \(time)"
+        }
+        let valueCount = run.measurements.traffic.broadcastCount
+        let sample =
+            times.valueCount == valueCount
+            ? "" : ", for \(times.valueCount) of \(valueCount) values"
+        let meaning = "until all nodes have a value".nonBreaking
+        return Fact("propagation", "\(numbers.joined(separator: "  ")) ms \(meaning)\(sample)")
+    }
+
+    /// The rate that the clients have reached, and any shortfall that is due to the nodes.
+    private var loadFact: Fact? {
+        let load = run.load
+        guard load.duration > .zero, load.operationCount > 0 else { return nil }
+
+        let rate = "\((Double(load.operationCount) / load.duration.inSeconds).fixed(1)) op/s"
+        guard let fullCount = load.fullCountIfHeldBack else { return Fact("load", rate) }
+        return Fact(
+            "load",
+            "only \(rate): waiting for replies held the clients to \(load.operationCount.grouped) "
+                + "of about \(fullCount.grouped) operations")
     }
 
     private var operationsFact: Fact {

@@ -204,12 +204,8 @@ import Workloads
         #expect(kinds == [.noReply], "\(text)")
     }
 
-    /// A node that asks a service for each request, and drops those for which `isDropped` says so,
-    /// given whether it is waiting and the number of the request.
-    private func dropping(_ isDropped: @escaping (Bool, Int) -> Bool) throws -> (
-        kinds: [Mistake.Kind], text: String
-    ) {
-        try kinds(
+    @Test func requestsThatAreDroppedDuringAWaitAreOnlyCounted() throws {
+        let (kinds, text) = try kinds(
             CounterWorkload.growOnly,
             { scenario in
                 scenario.workload.clientCount = 20
@@ -217,10 +213,9 @@ import Workloads
                 scenario.network.latency.meanMilliseconds = 5
             }
         ) { node in
-            var (isWaiting, count) = (false, 0)
+            var isWaiting = false
             func serve(_ request: ScriptedNode.Message, _ fields: JSONObject) {
-                count += 1
-                if isDropped(isWaiting, count) { return }
+                if isWaiting { return }
                 isWaiting = true
                 node.ask("lin-kv", ["type": "read", "key": "n"]) { _ in
                     isWaiting = false
@@ -230,17 +225,7 @@ import Workloads
             node.on("add") { serve($0, [:]) }
             node.on("read") { serve($0, ["value": 0]) }
         }
-    }
-
-    @Test func requestsThatAreDroppedAtOtherTimesAreOnlyCounted() throws {
-        let (kinds, text) = try dropping { $1.isMultiple(of: 7) }
-        #expect(!kinds.contains(.droppedRequests) && text.contains("never got a reply"), "\(text)")
-    }
-
-    @Test func requestsAreDroppedDuringAWait() throws {
-        let (kinds, text) = try dropping { isWaiting, _ in isWaiting }
-        #expect(kinds.contains(.droppedRequests), "\(text)")
-        #expect(text.contains("drops each request that comes while it waits for lin-kv"))
+        #expect(kinds == [.noReply] && text.contains("never got a reply"), "\(text)")
     }
 
     @Test func withoutAProofThereAreOnlyFacts() throws {

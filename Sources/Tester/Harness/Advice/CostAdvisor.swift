@@ -9,7 +9,9 @@ import Text
 /// is every other node's only neighbour.
 ///
 /// The advice rests on one measured run. That run has no faults, because only then do the limits
-/// apply. Two families of nodes are recognized, and each lists its own candidates for the advice:
+/// apply. If slow replies have held the clients back, the predictions are for the full load.
+///
+/// Two families of nodes are recognized, and each lists its own candidates for the advice:
 ///
 /// - `PushDesign`: nodes that send new values on, alone or in batches.
 /// - `RoundDesign`: nodes that send a message to each neighbour periodically.
@@ -31,6 +33,11 @@ struct CostAdvisor {
     let stableLatencies: LatencyHistogram
     /// True if the machine, and not the program, may have made values wait at nodes.
     let isMachineBusy: Bool
+    /// The number of operations at the full load; nil if the run has reached that load.
+    let fullOperationCount: Int?
+    /// The habits of `ForwardingHabits`.
+    let waitsForPeers: Bool
+    let forwardsKnownValues: Bool
 
     /// Nil if no changes are known to work.
     var recommendation: Recommendation? {
@@ -42,12 +49,32 @@ struct CostAdvisor {
 
         let candidates = PushDesign(self)?.candidates ?? RoundDesign(self)?.candidates ?? []
         let simplest = candidates.filter(isCheapEnough).min { $0.steps.count < $1.steps.count }
-        return simplest ?? replacement
+        guard var recommendation = simplest ?? replacement else { return nil }
+        recommendation.steps = firstSteps + recommendation.steps
+        return recommendation
     }
+
+    /// The steps that begin every recommendation, and that all predictions assume.
+    var firstSteps: [Recommendation.Step] {
+        var steps: [Recommendation.Step] = []
+        if waitsForPeers || fullOperationCount != nil { steps.append(.answerFirst) }
+        if forwardsKnownValues { steps.append(.forwardOnlyNew) }
+        return steps
+    }
+
+    /// The number of values at the full load, where half of the operations are broadcasts.
+    var valueCount: Int { fullOperationCount.map { $0 / 2 } ?? traffic.broadcastCount }
+
+    /// Returns a `count` that grows with the number of values, as it would be at the full load.
+    func atFullLoad(_ count: Int) -> Int { count * valueCount / max(1, traffic.broadcastCount) }
 
     /// Returns the msgs/op that are predicted if the advice is followed; 0 without operations.
     func cost(after recommendation: Recommendation) -> Double {
-        traffic.perOperation(Int(recommendation.messageCount)) ?? 0
+        guard let fullOperationCount else {
+            return traffic.perOperation(Int(recommendation.messageCount)) ?? 0
+        }
+        let finalReadCount = plan.clientCount
+        return recommendation.messageCount / Double(fullOperationCount + finalReadCount)
     }
 
     private func isCheapEnough(_ recommendation: Recommendation) -> Bool {
@@ -123,10 +150,17 @@ extension CostAdvisor {
         return PathLengths(medianHops: (meanHops + maxHops) / 2, maxHops: maxHops)
     }
 
+    /// True if the measured latencies keep the limits with room to spare.
     var isFastEnough: Bool {
         guard let median = stableLatencies.quantile(0.5), let maximum = stableLatencies.maximum
         else { return false }
-        return median < limits.median && maximum < limits.maximum
+        return keepsLimits(medianSeconds: median.inSeconds, maximumSeconds: maximum.inSeconds)
+    }
+
+    /// The margins are for other seeds, and for the time that nodes need to compute.
+    private func keepsLimits(medianSeconds: Double, maximumSeconds: Double) -> Bool {
+        medianSeconds < 0.96 * limits.median.inSeconds
+            && maximumSeconds < 0.9 * limits.maximum.inSeconds
     }
 
     /// Returns true if values that wait for a timer before each hop would keep the latency limits.
@@ -147,11 +181,7 @@ extension CostAdvisor {
 
         let median = paths.medianHops * hopLatency.inSeconds + medianWait
         let maximum = paths.maxHops * (hopLatency + interval).inSeconds
-
-        // The margins are for the time that nodes need to compute.
-        let allowedMedian = 0.96 * limits.median.inSeconds
-        let allowedMaximum = 0.9 * limits.maximum.inSeconds
-        return median < allowedMedian && maximum < allowedMaximum
+        return keepsLimits(medianSeconds: median, maximumSeconds: maximum)
     }
 
     /// Returns the longest interval that keeps the latency limits; nil if none does.
@@ -159,11 +189,13 @@ extension CostAdvisor {
         Self.intervals.last { isFastEnough(along: paths, every: $0) }
     }
 
+    /// The mean time from the arrival of a value at a node until the node sent it on.
+    var meanWait: TimeSpan { audit.deliveries.totalWait / Int64(max(1, audit.deliveries.count)) }
+
     /// Returns true if a timer with `interval` explains how long values have waited at nodes: their
     /// mean wait is at most about one interval. On a busy machine, any wait is accepted, because
     /// the program may not have caused it.
     func timerExplainsWaits(_ interval: TimeSpan) -> Bool {
-        let meanWait = audit.deliveries.totalWait / Int64(max(1, audit.deliveries.count))
         let tolerance = hopLatency / 3
         return isMachineBusy || meanWait <= interval + tolerance
     }

@@ -40,7 +40,8 @@ extension PushDesign {
         }
 
         return subsets.compactMap { changes in
-            guard !changes.isEmpty, isFaultTolerant(after: changes), isPredictable(after: changes)
+            let changesSomething = !changes.isEmpty || !advisor.firstSteps.isEmpty
+            guard changesSomething, isFaultTolerant(after: changes), isPredictable(after: changes)
             else { return nil }
             return recommendation(of: changes)
         }
@@ -68,7 +69,7 @@ extension PushDesign {
 
         // Other messages, such as heartbeats or digests, are assumed to stay as they are. They may
         // depend on the links and the timers, so they must be few if either of those changes.
-        let otherCount = Double(audit.otherMessageCount)
+        let otherCount = Double(advisor.atFullLoad(audit.otherMessageCount))
         let areOthersNegligible = otherCount * 10 < predictedCount
         let keepsLinksAndTimers = changes.isDisjoint(with: [.star, .batches, .antiEntropy])
         guard areOthersNegligible || keepsLinksAndTimers else { return nil }
@@ -191,15 +192,16 @@ extension PushDesign {
         }
 
         // The nodes keep their interval, which must be fast enough:
-        // - In a new star, the latency is predicted from the interval. The prediction holds only
-        //   if the batch timer is all that has made values wait at nodes.
-        // - On the same links as before, the measured latency decides.
+        // - With the same links, load and habits as before, the measured latency decides.
+        // - Otherwise it is predicted from the interval. The prediction holds only if values have
+        //   waited at nodes for nothing but the batch timer, or for replies, which the advice ends.
+        let waitedForReplies = advisor.waitsForPeers && batchInterval == .zero
         let isFastEnough =
-            if changes.contains(.star) {
-                advisor.timerExplainsWaits(batchInterval)
-                    && advisor.isFastEnough(along: .star, every: batchInterval)
-            } else {
+            if !changes.contains(.star) && advisor.firstSteps.isEmpty {
                 advisor.isFastEnough
+            } else {
+                (waitedForReplies || advisor.timerExplainsWaits(batchInterval))
+                    && advisor.isFastEnough(along: paths(after: changes), every: batchInterval)
             }
         return isFastEnough ? batchInterval : nil
     }
@@ -217,14 +219,16 @@ extension PushDesign {
         let skipsSender = changes.contains(.skipSender)
         if changes.contains(.star) { return loadsOfStar(echoes: echoesToSender && !skipsSender) }
 
-        if skipsSender { return links.map { $0.pushedValues.subtracting($0.learnedValues).count } }
-        return links.map(\.pushedValues.count)
+        return links.map { link in
+            let skipped = skipsSender ? link.learnedValues : ValueSet()
+            return advisor.atFullLoad(link.pushedValues.subtracting(skipped).count)
+        }
     }
 
     /// Returns the loads in a star. Each node sends its own values to the hub, and gets all others
     /// from it. If values are echoed, all go both ways.
     private func loadsOfStar(echoes: Bool) -> [Int] {
-        let valueCount = advisor.traffic.broadcastCount
+        let valueCount = advisor.valueCount
         let ownCount = valueCount / advisor.plan.nodeNames.count
         let loadToHub = echoes ? valueCount : ownCount
         let loadFromHub = echoes ? valueCount : valueCount - ownCount
@@ -248,8 +252,9 @@ extension PushDesign {
 
         // Estimate how many batches these copies fill. If each node sends straight to all others, a
         // link carries only its sender's own values, which share a batch less often than random
-        // ones, because clients take turns.
-        let areOwnValues = sendsDirectly && !changes.contains(.star)
+        // ones, because clients take turns. Their times are known only for the measured load.
+        let areOwnValues =
+            sendsDirectly && !changes.contains(.star) && advisor.fullOperationCount == nil
         let filledCount = batchCount(of: copiesByLink, areOwnValues: areOwnValues, every: interval)
 
         // On each link, every tick without values sends an empty batch.

@@ -65,9 +65,11 @@ struct PushDesign {
         batchInterval = inferredInterval
         retries = inferredRetries
 
-        // Nodes that repeat values without using acknowledgements follow a rule that is unknown.
-        let repeatsValues = retries != .noneObserved
-        if repeatsValues && !hasAcknowledgements { return nil }
+        // Nodes that repeat values without using acknowledgements follow a rule that is unknown,
+        // unless they forward known values. The first steps of the advice end that habit.
+        guard retries != .noneObserved, !hasAcknowledgements else { return }
+        guard advisor.forwardsKnownValues else { return nil }
+        retries = .noneObserved
     }
 
     private func total(_ count: (LinkHistory) -> Int) -> Double {

@@ -8,6 +8,8 @@ import Text
 ///     2. Do not send a value back to the node that it came from.
 struct Recommendation {
     enum Step {
+        case answerFirst
+        case forwardOnlyNew
         /// Forward values over a star around `hub`. The flags tell nodes to keep a habit: not
         /// sending values back, and sending in batches.
         case star(hub: String, skipsSender: Bool, keepsBatches: Bool)
@@ -24,8 +26,8 @@ struct Recommendation {
         case onlyWholeSets(every: TimeSpan)
     }
 
-    let steps: [Step]
-    /// The number of messages that the measured run would have needed with these changes.
+    var steps: [Step]
+    /// The number of messages that the run would need with these changes, at the full load.
     let messageCount: Double
     /// True if only retries would repair losses. A run without faults cannot show that the nodes
     /// have them.
@@ -65,6 +67,11 @@ extension Recommendation.Step {
     /// node may ignore the topology that it was given.
     fileprivate var text: String {
         switch self {
+        case .answerFirst:
+            "Answer each request first. Then forward its value to all receivers in parallel, "
+                + "without waiting for a reply."
+        case .forwardOnlyNew:
+            "Forward a value only when it is new to the node, and never when another copy arrives."
         case .star(let hub, let skipsSender, let keepsBatches):
             "\(Self.starSentence(around: hub)) Forward each new value to all neighbours in parallel"
                 + (skipsSender ? ", except its sender." : ".")

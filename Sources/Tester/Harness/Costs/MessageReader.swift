@@ -19,6 +19,7 @@ package struct MessageReader: Sendable {
     package typealias Reading = (notification: ProcessRun.Notification, outcome: MessageOutcome?)
 
     private(set) var audit: TrafficAudit
+    private(set) var stopwatch: PropagationTimes.Stopwatch
     package private(set) var hiddenValues = ValueSet()
 
     private let nodeNames: [String]
@@ -32,6 +33,7 @@ package struct MessageReader: Sendable {
     /// Creates a reader. Without `fields`, it takes the values of each message from its event.
     init(_ plan: TestPlan, fields: [String] = []) {
         audit = TrafficAudit(plan)
+        stopwatch = PropagationTimes.Stopwatch(nodeCount: plan.nodeNames.count)
         nodeNames = plan.nodeNames
         // The plan may have keys from `--value-keys`, even if the workload has no values.
         valueKeys = plan.workload.spreadsValues ? plan.valueKeys : []
@@ -104,11 +106,13 @@ package struct MessageReader: Sendable {
             }
         case .learned(let node, let value, from: .some):
             _ = givenValues[node.index].insert(value)
+            stopwatch.recordDelivery(of: value, to: node, time: entry.instant)
         case .learned(let node, let value, from: nil):
             // The value has no sender: it is from a client, or the node has just shown it.
             let isHidden = !givenValues[node.index].contains(value)
             if isHidden { _ = hiddenValues.insert(value) }
             audit.recordLocalValue(value, to: node, at: entry.instant)
+            stopwatch.recordLocalValue(value, at: node, time: entry.instant)
         case .nodes(let nodes, .killed):
             for node in nodes { audit.recordCrash(node) }
 

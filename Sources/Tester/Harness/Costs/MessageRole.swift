@@ -12,6 +12,8 @@ enum MessageRole: String, CaseIterable, Sendable {
     case sentBack = "sent-back"
     /// All values had been sent over the same link before.
     case retry
+    /// The same, but of nodes that forward known values, so that it need not be a retry.
+    case forwardedAgain = "forwarded-again"
     /// The message repeats most of what its sender holds, as anti-entropy does.
     case wholeSet = "whole-set"
     /// The values were new on the link, but had already arrived by another path.
@@ -29,7 +31,7 @@ enum MessageRole: String, CaseIterable, Sendable {
     var outcome: MessageOutcome {
         switch self {
         case .useful: .useful
-        case .sentBack, .retry, .wholeSet, .secondPath: .redundant
+        case .sentBack, .retry, .forwardedAgain, .wholeSet, .secondPath: .redundant
         case .empty: .empty
         case .acknowledgement, .error, .control: .control
         case .undelivered: .undelivered
@@ -42,6 +44,7 @@ enum MessageRole: String, CaseIterable, Sendable {
         case .useful, .undelivered: rawValue
         case .sentBack: "sent back"
         case .retry: "retries"
+        case .forwardedAgain: "forwarded again"
         case .wholeSet: "whole sets"
         case .secondPath: "by a second path"
         case .empty: "empty batches"

@@ -15,6 +15,8 @@ package struct TrafficFindings: Hashable, Sendable {
     /// The fields, such as `gossip.seen`, in which a search after the run found values; empty for
     /// none.
     var valueFields: [String] = []
+    /// Nil if the values could not be found, or none has reached all nodes.
+    package internal(set) var propagation: PropagationTimes?
     /// The lines of the advice; empty unless the run has missed a limit.
     var advice: [String] = []
     /// The messages per client operation if the advice were followed; nil without advice.
@@ -65,6 +67,7 @@ extension TrafficFindings {
         return [
             "counts": JSONValue(members: counts),
             "hidden-values": .bool(hasHiddenValues),
+            "propagation": propagation?.json ?? .null,
             "advice": .array(advice.map { .string($0) }),
             "predicted-msgs-per-op": JSONValue(predictedCost),
             "value-fields": .array(valueFields.map { .string($0) }),
@@ -88,6 +91,7 @@ extension TrafficFindings {
         }
 
         hasHiddenValues = json.value(at: "hidden-values") == .bool(true)
+        propagation = PropagationTimes(json.value(at: "propagation"))
         advice = json.stringElements(at: "advice")
         valueFields = json.stringElements(at: "value-fields")
         if case .number(let cost) = json.value(at: "predicted-msgs-per-op") {

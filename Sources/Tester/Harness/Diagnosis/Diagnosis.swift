@@ -31,7 +31,7 @@ import Workloads
 /// The folder `Rules` has the extensions of this class. `Stderr` reads the errors that nodes print,
 /// and `Stacks` the stacks of their threads. The rules use the terms of the views that they read:
 ///
-/// - `ValueFlow`, for sets: carriers and additions.
+/// - `ValueFlow`, for sets: carriers and additions. `ForwardingHabits` has two rules of its own.
 /// - `CounterFailure` and `CounterModel`, for counters: adds, deltas, updates and owners.
 /// - `StoreAccess`, for key-value services, and `KeyOperations`, for registers: reads and changes.
 final class Diagnosis {
@@ -42,6 +42,8 @@ final class Diagnosis {
     let nodeNames: [String]
     let workload: any MaelstromWorkload
     let trafficLog: TrafficLog
+    /// The first messages of a run that has many; nil if `trafficLog` has no more than those.
+    private let openingLog: TrafficLog?
     /// The indices of each node's neighbours; nil if the nodes received no topology.
     let neighbors: [[NodeID]]?
     let findings: Findings
@@ -79,6 +81,9 @@ final class Diagnosis {
     }
     /// The messages of other nodes to each node, with the numbers that they contain.
     private(set) lazy var counterUpdates = parseCounterUpdates()
+    /// The way in which nodes pass values on; nil if their messages show no values.
+    private(set) lazy var forwardingHabits = ForwardingHabits(
+        openingLog.map { Diagnosis(nodeNames, workload, $0) } ?? self)
 
     // Each of these keeps the result of a method in an extension, which describes it.
     private(set) lazy var identifiers = allIdentifiers()
@@ -93,11 +98,12 @@ final class Diagnosis {
     init(
         _ names: [String], _ workload: any MaelstromWorkload, _ trafficLog: TrafficLog,
         neighbors: [[NodeID]]? = nil, findings: Findings = Findings(.unknown, reason: ""),
-        clientCount: Int? = nil
+        clientCount: Int? = nil, openingLog: TrafficLog? = nil
     ) {
         self.nodeNames = names
         self.workload = workload
         self.trafficLog = trafficLog
+        self.openingLog = openingLog
         self.neighbors = neighbors
         self.findings = findings
         self.clientCount = clientCount

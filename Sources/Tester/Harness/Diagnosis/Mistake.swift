@@ -26,7 +26,7 @@ package struct Mistake: Hashable, Sendable {
         case deadlock
         /// A node that answers no client while it waits for another node.
         case blocked
-        /// A node that drops requests while it waits for a reply.
+        /// A node that drops requests while it waits for a reply. Only stored runs have this kind.
         case droppedRequests = "dropped-requests"
         /// A node that repeats a request although it always fails.
         case futileRequest = "vain-request"
@@ -97,8 +97,12 @@ package struct Mistake: Hashable, Sendable {
         case tooMuchInput = "too-much-input"
         /// Messages that are retransmitted forever.
         case endlessRetransmission = "endless-repetition"
-        /// Nodes that forward a value each time it arrives.
+        /// Nodes that forward known values until the run ends.
         case forwardingLoop = "forwarding-loop"
+        /// Nodes that forward known values for a while.
+        case forwardingKnownValues = "forwarding-known-values"
+        /// Nodes that wait for a neighbour's reply before they answer, or call the next neighbour.
+        case waitingForPeers = "waiting-for-peers"
         /// Nodes that answer each other's errors with errors.
         case errorLoop = "error-loop"
         case flood
@@ -158,7 +162,7 @@ extension Mistake.Kind {
         noRetry, noTimer, backlog, miscount, overwriting, okAfterFailure, doubleChange, staleRead,
         divergentReplicas, mixedSteps, staleCopy, repeatedIdentifier, changedValue,
         ignoredComparison, missingKey, wrongPoll, wrongOffset, endlessRetransmission,
-        forwardingLoop, errorLoop, tooCostly, tooSlow,
+        forwardingLoop, forwardingKnownValues, waitingForPeers, errorLoop, tooCostly, tooSlow,
     ]
 
     /// The kinds that may be a mere consequence of a decisive mistake.
@@ -178,6 +182,12 @@ extension Mistake.Kind {
 
     /// True if the nodes are correct, but miss a limit of their challenge.
     package var isMissedLimit: Bool { self == .tooSlow || self == .tooCostly }
+
+    /// True for a way of forwarding that explains a storm, time-outs or a missed limit, although
+    /// correct nodes may have it (see `ForwardingHabits`).
+    package var isHabit: Bool { self == .forwardingKnownValues || self == .waitingForPeers }
+
+    var forwardsKnownValues: Bool { self == .forwardingLoop || self == .forwardingKnownValues }
 
     /// True if a node with this mistake does not pass, even if Maelstrom finds the run valid.
     var isDefect: Bool { isDecisive || Self.otherDefects.contains(self) }

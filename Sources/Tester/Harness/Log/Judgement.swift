@@ -65,6 +65,15 @@ package struct Judgement: Hashable, Sendable {
         return mayPassSomeChallenge ? [] : excessesByChallenge.flatMap(\.self)
     }
 
+    /// The result for which the nodes get a recommendation: the last of the `decisiveResults`, if
+    /// the nodes are correct and have missed a limit in each. A miss counts even if a busy machine
+    /// has kept it from being judged.
+    var challengeToAdviseOn: ChallengeResult? {
+        let areNodesCorrect = (isValid ?? false) && defect == nil
+        let missesEach = decisiveResults.allSatisfy { !$0.overallVerdict.measuredExcesses.isEmpty }
+        return areNodesCorrect && missesEach ? decisiveResults.last : nil
+    }
+
     /// The gaps that keep the run from being judged, by the first rule that applies:
     ///
     /// 1. The run has passed one of the `decisiveResults`: none.
@@ -90,6 +99,15 @@ package struct Judgement: Hashable, Sendable {
     /// verdict, it has `isValid` false.
     package static func failure(_ reason: String) -> Judgement {
         Judgement(verdictWord: "NO VERDICT", reason: reason, isValid: false)
+    }
+}
+
+extension ChallengeVerdict {
+    /// The missed limits, with those that a busy machine may explain.
+    var measuredExcesses: [ChallengeLimits.Excess] {
+        var all = excesses
+        for case .busyMachine(_, let excused) in gaps { all += excused }
+        return all
     }
 }
 
@@ -219,12 +237,12 @@ extension TestRecord {
     /// The remark is the first of these that exists:
     ///
     /// 1. The run's defect.
-    /// 2. The worst mistake whose kind is no consequence.
+    /// 2. The worst mistake whose kind is neither a consequence nor a habit.
     /// 3. If there are consequences, the time-outs: `3 of 50 requests had no answer`.
     private var remarkOnSuccess: String? {
         if let defect { return defect }
 
-        let mistakes = mistakesToReport
+        let mistakes = mistakesToReport.filter { !$0.kind.isHabit }
         if let mistake = mistakes.first(where: { !$0.kind.isConsequence }) { return mistake.clause }
 
         let hasConsequences = !mistakes.isEmpty

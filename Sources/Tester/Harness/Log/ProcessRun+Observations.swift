@@ -8,6 +8,11 @@ extension ProcessRun {
     /// Returns the observations that explain the result in `record`, in report order. A passing run
     /// in which all clients got replies has none, except about endless retransmissions.
     func observe(_ diagnosis: Diagnosis, in record: TestRecord) -> [Observation] {
+        // Stalls, missing values and repeated messages are mere effects of such a cause.
+        if let kind = record.likelyCause?.kind, kind.isHabit || kind == .forwardingLoop {
+            return [diagnosis.observationOfOpenClientCalls()].compactMap(\.self)
+        }
+
         let stalls = isPastSetup ? diagnosis.stalls(among: runningNodes) : []
         let symptoms = observeSymptoms(diagnosis, stalls: stalls, isJudged: record.isJudged)
 
@@ -93,7 +98,8 @@ extension ProcessRun {
     /// challenge, such as 30 messages per operation.
     private func observeTraffic(_ diagnosis: Diagnosis, in record: TestRecord) -> [Observation] {
         var found: [Observation] = []
-        if record.isJudged || storms.hasEndedRun,
+        let areRepeatsExplained = record.mistakes.contains(where: \.kind.forwardsKnownValues)
+        if record.isJudged || storms.hasEndedRun, !areRepeatsExplained,
             let retransmission = diagnosis.observationOfRetransmission()
         {
             found.append(retransmission)

@@ -26,14 +26,19 @@ extension TestRecord {
     ///
     /// 1. The run is valid: nil.
     /// 2. There is a decisive mistake: the first one.
-    /// 3. Nodes that share data gave a wrong result: nil. For example, an error reply is not named
+    /// 3. The run has collapsed under a habit of forwarding: that habit.
+    /// 4. Nodes that share data gave a wrong result: nil. For example, an error reply is not named
     ///    as the cause of a lost value, because it is not decisive.
-    /// 4. Otherwise the worst mistake, if there is any.
+    /// 5. Otherwise the worst mistake, if there is any.
     package var likelyCause: Mistake? {
         if isJudged && verdict.validity == .valid { return nil }
 
         let candidates = mistakesToReport
         if let decisive = candidates.first(where: \.kind.isDecisive) { return decisive }
+
+        let hasCollapsed = !isJudged || measurements.traffic.timeOutCount > 0
+        let habit = candidates.first { $0.kind.isHabit || $0.kind == .forwardingLoop }
+        if hasCollapsed, let habit { return habit }
 
         let findings = verdict.findings
         let hasWrongResult = findings.validity == .invalid || findings.worstForbiddenAnomaly != nil

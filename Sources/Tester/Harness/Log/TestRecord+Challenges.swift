@@ -122,6 +122,14 @@ extension TestRecord {
         return "\(total): \(trafficFindings.breakdownText(per: valueCount))"
     }
 
+    /// The recommendation for a run whose missed limits were not judged; empty for other runs.
+    package var adviceOnUnjudgedLimits: [String] {
+        guard isJudged, let lines = trafficFindings?.advice, !lines.isEmpty,
+            judgement.exceededLimits.isEmpty
+        else { return [] }
+        return ["This run has missed a limit. If it does so on an idle machine too:"] + lines
+    }
+
     private var adviceOnLimits: [String] {
         var lines = trafficFindings?.advice ?? []
 
@@ -129,6 +137,9 @@ extension TestRecord {
         // because it can make a node lose values.
         let isOutdated = !lines.isEmpty && trafficFindings?.predictedCost == nil
         if isOutdated { lines = ["This log is from an earlier version. Test again to get advice."] }
+
+        // A recommendation includes the advice on habits.
+        if lines.isEmpty { lines = mistakes.filter(\.kind.isHabit).map(\.advice) }
 
         if isCPUStarved {
             lines.append(

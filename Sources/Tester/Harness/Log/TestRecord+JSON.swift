@@ -27,6 +27,8 @@ extension TestRecord {
         // The verdict's last member is `valid?`, which is added at the end.
         members += verdict.jsonMembers.dropLast()
 
+        members.append(("load", loadJSON))
+        if let times = trafficFindings?.propagation { members.append(("propagation", times.json)) }
         members.append(("mistakes", .array(mistakes.map { $0.json() })))
         if !observations.isEmpty {
             members.append(("observations", .array(observations.map(\.json))))
@@ -41,6 +43,13 @@ extension TestRecord {
 
         members.append(("valid?", isJudged ? verdict.validity.json : "unknown"))
         return JSONValue(members: members)
+    }
+
+    private var loadJSON: JSONValue {
+        [
+            "operation-count": JSONValue(load.operationCount),
+            "full-count": load.fullCountIfHeldBack.map { JSONValue($0) } ?? .null,
+        ]
     }
 
     // MARK: Writing the end line

@@ -32,6 +32,7 @@ package struct TestRecord: Sendable {
     private var finalVerdict: Verdict?
     /// The counts of messages and operations, and the faults that have happened.
     package private(set) var measurements: Measurements
+    package private(set) var load: ClientLoad
     /// The mistakes so far, each kind once for each node.
     package private(set) var mistakes: [Mistake] = []
     package private(set) var eventCount = 0
@@ -82,6 +83,7 @@ package struct TestRecord: Sendable {
         judge = plan.judge
         receiversByNode = Array(repeating: NodeSet(), count: plan.nodeNames.count)
         measurements = Measurements(nodeCount: plan.nodeNames.count)
+        load = ClientLoad(plan)
     }
 
     // MARK: Recording
@@ -94,6 +96,7 @@ package struct TestRecord: Sendable {
     ) -> (operations: [HistoryOperation], mistake: Mistake?) {
         eventCount += 1
         end = entry.instant
+        if phase == .operating { load.record(entry) }
 
         switch entry.event {
         case .entered(let phase): self.phase = phase

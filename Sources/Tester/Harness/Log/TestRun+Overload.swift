@@ -21,6 +21,7 @@ extension TestRun {
         // Messages that circulate for ever swamp any tester, and the loop is the nodes' own.
         let loops: [Mistake.Kind] = [.forwardingLoop, .errorLoop]
         if record.mistakes.contains(where: { loops.contains($0.kind) }) { return nil }
+        if hasHopelessForwarding { return nil }
 
         if load.isSaturated {
             let cost = Int(record.measurements.traffic.messagesPerOperation ?? 0).grouped
@@ -36,6 +37,15 @@ extension TestRun {
         let reason = "the delays of this unoptimized tester may have changed the result"
         guard let result = record.judgement.decisiveResults.last else { return reason }
         return "\(reason), which was \"\(result.name) \(result.overallVerdict.text)\""
+    }
+
+    /// True if the nodes forward known values, and already cost four times what their challenge
+    /// allows. No faster tester would let them pass.
+    private var hasHopelessForwarding: Bool {
+        guard record.mistakes.contains(where: \.kind.forwardsKnownValues),
+            let limit = record.judgement.ownChallengeResult?.limits?.messagesPerOperation
+        else { return false }
+        return (record.measurements.traffic.messagesPerOperation ?? 0) > 4 * limit
     }
 
     private var isResultSensitiveToDelays: Bool {

@@ -1,6 +1,8 @@
 import Engine
+import Workloads
 
-/// Finds out where the messages of a finished run went, and what advice follows from that.
+/// Finds out where the messages of a finished run went, which habits of the nodes are to blame, and
+/// what advice follows from that.
 ///
 /// A `TrafficAudit` must know in which JSON fields the messages carry values.
 ///
@@ -8,6 +10,35 @@ import Engine
 /// these fields. Then 7 is *hidden*: it must have come in another field. The fields *explain the
 /// reads* if messages have values in them, and at most one value is hidden.
 extension TestRun {
+    /// Returns the habits of forwarding that explain a storm, time-outs without a fault, or a
+    /// missed limit. In other runs they have done no harm.
+    func harmfulHabits(in diagnosis: Diagnosis) -> [Mistake] {
+        let known = record.mistakes.map(\.kind)
+        guard record.plan.workload.spreadsValues, !known.contains(where: \.isDecisive) else {
+            return []
+        }
+
+        let hasUnexplainedTimeouts =
+            record.measurements.traffic.timeOutCount > 0
+            && diagnosis.trafficLog.timing.lastFault == nil
+        let hasCollapsed =
+            processRun.storms.hasEndedRun || (record.hasEndedInFailure && hasUnexplainedTimeouts)
+        guard hasCollapsed || record.judgement.challengeToAdviseOn != nil,
+            let habits = diagnosis.forwardingHabits
+        else { return [] }
+
+        var found: [Mistake?] = []
+        if !known.contains(.forwardingLoop) {
+            found.append(habits.findForwardingOfKnownValues(as: .forwardingKnownValues))
+        }
+        // Waiting makes no storm, and calls in turn alone make no client time out.
+        if !processRun.storms.hasEndedRun || hasUnexplainedTimeouts {
+            found.append(
+                habits.findLateAnswers() ?? (hasCollapsed ? nil : habits.findCallsInTurn()))
+        }
+        return found.compactMap(\.self)
+    }
+
     /// Returns where the messages went; nil if the nodes sent no messages or the clients no values.
     /// If no fields explain the reads, the findings lack roles and advice, or are nil after Ctrl-C.
     func trafficFindings(_ diagnosis: Diagnosis) -> TrafficFindings? {
@@ -16,7 +47,7 @@ extension TestRun {
 
         // `messageReader` has audited the messages during the run.
         var findings = TrafficFindings(hasHiddenValues: !messageReader.hiddenValues.isEmpty)
-        var audit = messageReader.audit
+        var reader = messageReader
 
         let doKnownFieldsExplainReads = messageReader.explainsShownValues
         if !doKnownFieldsExplainReads {
@@ -25,14 +56,21 @@ extension TestRun {
             if wasEndedEarly { return nil }
 
             guard let inferredFields = diagnosis.valueFlow?.valueFields,
-                let secondAudit = auditLog(withValuesIn: inferredFields)
+                let secondReader = readLog(withValuesIn: inferredFields)
             else { return findings }
             findings.valueFields = inferredFields
-            audit = secondAudit
+            reader = secondReader
         }
-        findings.countsByRole = audit.countsByRole
+        findings.countsByRole = reader.audit.countsByRole
+        findings.propagation = reader.stopwatch.times
 
-        if let advisor = advisor(for: audit), let recommendation = advisor.recommendation {
+        // The audit takes each value that crosses a link again for a retry.
+        if record.mistakes.contains(where: \.kind.forwardsKnownValues) {
+            findings.countsByRole[.forwardedAgain] = findings.countsByRole.removeValue(
+                forKey: .retry)
+        }
+
+        if let advisor = advisor(for: reader.audit), let recommendation = advisor.recommendation {
             let cost = advisor.cost(after: recommendation)
             findings.advice = recommendation.adviceLines(for: advisor.limits, predictedCost: cost)
             findings.predictedCost = cost
@@ -44,7 +82,7 @@ extension TestRun {
     ///
     /// The audit during the run knows only the values under `--value-keys`, because other fields
     /// are inferred at the end. The last line of the log stores the inferred fields.
-    private func auditLog(withValuesIn fields: [String]) -> TrafficAudit? {
+    private func readLog(withValuesIn fields: [String]) -> MessageReader? {
         store.flush()
         guard !fields.isEmpty, store.failure == nil else { return nil }
 
@@ -55,25 +93,24 @@ extension TestRun {
             // The report can do without the roles of the messages.
             return nil
         }
-        return reader.explainsShownValues ? reader.audit : nil
+        return reader.explainsShownValues ? reader : nil
     }
 
     /// Returns the advisor that suggests how to keep a challenge's limits on latency and messages.
-    /// If the run was started for no particular challenge, the limits are those of the last
-    /// challenge that it has missed. Returns nil unless the nodes are correct, and miss a limit
-    /// because of their design.
+    /// Returns nil unless the nodes are correct, and their design may be why they miss a limit.
     private func advisor(for audit: TrafficAudit) -> CostAdvisor? {
-        let judgement = record.judgement
-        guard let cause = judgement.cause, cause.kind.isMissedLimit,
-            let limits = judgement.decisiveResults.last?.limits
-        else { return nil }
+        guard let result = record.judgement.challengeToAdviseOn, let limits = result.limits else {
+            return nil
+        }
+        let advisor = CostAdvisor(audit, of: record, limits: limits)
 
-        // If the nodes waited for CPUs and values already take at most two hops, as in a star, the
+        // If values already take at most two hops, as in a star, and hardly wait at nodes, a busy
         // machine is to blame for high latencies.
-        let isOnlySlow = judgement.exceededLimits.allSatisfy(\.metric.isTime)
-        let hasShortPaths = audit.deliveries.maxHops <= 2
-        let isDueToMachine = record.isCPUStarved && isOnlySlow && hasShortPaths
-        return isDueToMachine ? nil : CostAdvisor(audit, of: record, limits: limits)
+        let verdict = result.overallVerdict
+        let isMachineSuspect = record.isCPUStarved || verdict.failures.isEmpty
+        let isOnlySlow = verdict.measuredExcesses.allSatisfy(\.metric.isTime)
+        let isDesignFast = audit.deliveries.maxHops <= 2 && advisor.meanWait <= advisor.hopLatency
+        return isMachineSuspect && isOnlySlow && isDesignFast ? nil : advisor
     }
 }
 
@@ -82,6 +119,9 @@ extension CostAdvisor {
         self.init(
             audit: audit, traffic: record.measurements.traffic, plan: record.plan, limits: limits,
             stableLatencies: record.judgement.stableLatencies,
-            isMachineBusy: record.busyMachineWarning != nil || record.isCPUStarved)
+            isMachineBusy: record.busyMachineWarning != nil || record.isCPUStarved,
+            fullOperationCount: record.load.fullCountIfHeldBack,
+            waitsForPeers: record.mistakes.contains { $0.kind == .waitingForPeers },
+            forwardsKnownValues: record.mistakes.contains(where: \.kind.forwardsKnownValues))
     }
 }

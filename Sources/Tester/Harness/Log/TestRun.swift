@@ -322,6 +322,12 @@ package final class TestRun {
             hasRunToEnd || processRun.storms.hasEndedRun || !provisionalCauses.isEmpty
         if needsCauses { news = settleCauses(in: diagnosis, isValid: verdict.validity == .valid) }
 
+        let habits = needsCauses ? harmfulHabits(in: diagnosis) : []
+        for habit in habits {
+            recordAndLog(.mistake(habit))
+            news.append(.mistake(habit))
+        }
+
         record.observations = processRun.observe(diagnosis, in: record)
         let missesLatencyLimit = record.judgement.cause?.kind == .tooSlow
         if missesLatencyLimit {

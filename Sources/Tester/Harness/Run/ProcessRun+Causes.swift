@@ -6,20 +6,34 @@ import Workloads
 /// The search for the cause of a failure that shows only in the traffic of the whole run, such as
 /// the reason why requests timed out.
 extension ProcessRun {
+    /// Enough messages for the first second of a storm, or for the first slow replies.
+    private static let openingMessageCount = 20_000
+
+    /// Sets `openingLog` when it is due. The traffic log itself discards its oldest messages.
+    func keepOpeningOfTrafficLog() {
+        guard openingLog == nil, plan.workload.spreadsValues,
+            trafficLog.messages.count >= Self.openingMessageCount
+        else { return }
+        openingLog = completedTrafficLog(until: clock.timeOfRun)
+    }
+
     /// Returns the diagnosis of the run up to its latest event, at `end`.
     func diagnosis(of findings: Findings, until end: Instant) -> Diagnosis {
         let neighbors =
             plan.workload.hasTopology
             ? plan.scenario.topology.neighbors(nodeCount: plan.nodeNames.count) : nil
 
+        return Diagnosis(
+            plan.nodeNames, plan.workload, completedTrafficLog(until: end), neighbors: neighbors,
+            findings: findings, clientCount: plan.clientCount, openingLog: openingLog)
+    }
+
+    private func completedTrafficLog(until end: Instant) -> TrafficLog {
         var log = trafficLog
         log.end(
             at: end, timeout: clients.timeout, lastNodeFault: timeOfLastNodeFault(until: end),
             addedValueCount: clients.valueCount)
-
-        return Diagnosis(
-            plan.nodeNames, plan.workload, log, neighbors: neighbors, findings: findings,
-            clientCount: plan.clientCount)
+        return log
     }
 
     private func timeOfLastNodeFault(until end: Instant) -> Instant? {

@@ -31,6 +31,7 @@ extension ProcessRun {
             monitor.checkOutputRate(of: nodeIndex, now: now, trafficLog: trafficLog)
         }
 
+        keepOpeningOfTrafficLog()
         if plan.isUnattended && state == .running { checkForMessageStorm(now: now) }
         if shouldEndBecauseOfExits { endSimulation() }
     }

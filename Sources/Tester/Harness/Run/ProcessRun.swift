@@ -106,6 +106,9 @@ package final class ProcessRun {
     var messageBodies = MessageBodies()
     var services: Services
     var trafficLog = TrafficLog()
+    /// A copy of `trafficLog` from when it had its first thousands of messages; nil before then,
+    /// and if the workload spreads no values.
+    var openingLog: TrafficLog?
     var readListParser = ReadListParser()
 
     // MARK: Start and end

@@ -10,10 +10,6 @@ import Workloads
 extension Diagnosis {
     private static var minCopiesOfRequest: Int { 5 }
     private static var minCopiesInLoop: Int { 10 }
-    /// The number of messages whose timing is examined.
-    private static var timingSampleSize: Int { 10 }
-    /// The time that a node may take to react to a message, if its reaction is to count as prompt.
-    fileprivate static var reactionTime: TimeSpan { .milliseconds(20) }
 
     // MARK: Replies that name no request
 
@@ -49,107 +45,20 @@ extension Diagnosis {
 
     // MARK: Values that circulate
 
-    /// Finds nodes that forward values which they already have: `n0 forwards a value each time it
-    /// arrives, also when it knows it: it has sent 7 to n1 80 times, and values circulate for
-    /// ever`.
+    /// Finds nodes that forward values which they already have, and never stop.
     ///
-    /// - Symptom: a node repeats a message with a value until the run ends.
-    /// - Evidence: no node sends the value to a peer more often than it has received the value.
-    /// - Ruled out: if the copies are slower than the network, or nodes hold values back. Timers
-    ///   cause both.
+    /// - Symptom: a node repeats a message until the run ends.
+    /// - Evidence: that of `ForwardingHabits.findForwardingOfKnownValues`.
     func findForwardingLoop() -> Mistake? {
-        // `valueFlow` is costly and this rule is tried on valid runs too, so it is computed last.
+        // `forwardingHabits` is costly and this rule is tried on valid runs too, so it comes last.
         guard workload.spreadsValues, let copies = retransmission?.copies,
-            copies.count >= Self.minCopiesInLoop, let flow = valueFlow
+            copies.count >= Self.minCopiesInLoop
         else { return nil }
 
-        // Follow one value of the repeated message.
-        let repeated = flow.carriers.first { $0.message.sendOrder == copies[0].sendOrder }
-        guard let value = repeated?.values.min(), let addition = flow.additions[value] else {
-            return nil
-        }
-
-        // The messages that pass the value on. A reply such as `gossip_ok` does not count.
-        let forwards = flow.carriers.filter { $0.values.contains(value) && !$0.message.isOk }
-            .map(\.message)
-
-        // The evidence: each forward has an arrival of its own. A timer can send without one.
-        guard isEachTriggeredByArrival(forwards, after: addition) else { return nil }
-
-        // The timers of several nodes can give the same evidence, but usually at a slower pace.
-        guard keepsPaceWithNetwork(Array(copies.prefix(Self.timingSampleSize))) else { return nil }
-
-        // Timers also make a value wait at a node, whereas a loop forwards it on arrival.
-        let arrivals = [addition] + forwards.filter { $0.arrivalOrder != nil }
-        let firstArrivals = arrivals.prefix(Self.timingSampleSize)
-        let isForwardedOnArrival =
-            flow.mostlyForwardsAtOnce(value, after: firstArrivals) && flow.forwardsFirstValuesAtOnce
-        guard isForwardedOnArrival else { return nil }
-
-        return Mistake(
-            .forwardingLoop, of: copies[0].source, at: copies[1].sentAt,
-            "forwards a value each time it arrives, also when it knows it: it has sent \(value) to "
-                + "\(copies[0].destination) \(copies.count) times, and values circulate for ever",
-            evidence: [copies[0].line], advice: "Forward only what is new.")
-    }
-
-    /// Returns true if no node ever has sent a value to one peer more often than the value has
-    /// arrived at that node, in `forwards` or in the client's `addition`.
-    private func isEachTriggeredByArrival(_ forwards: [Message], after addition: Message) -> Bool {
-        let arrivalsByNode = Dictionary(grouping: [addition] + forwards, by: \.destination)
-            .mapValues { $0.compactMap(\.arrivalOrder).sorted() }
-
-        var sendCountsByLink: [[String]: Int] = [:]
-        for message in forwards {
-            let link = [message.sender, message.destination]
-            let sendCount = sendCountsByLink[link, default: 0] + 1
-            sendCountsByLink[link] = sendCount
-
-            let arrivals = arrivalsByNode[message.sender] ?? []
-            let earlierArrivals = arrivals.between(
-                TrafficLog.positionBeforeStart, and: message.sendOrder, by: \.self)
-            if sendCount > earlierArrivals.count { return false }
-        }
-        return true
-    }
-
-    /// Returns true if the copies of a message typically follow each other within four latencies
-    /// and the `reactionTime`: at a latency of 10 ms, within 60 ms.
-    private func keepsPaceWithNetwork(_ copies: [Message]) -> Bool {
-        let intervals = zip(copies, copies.dropFirst()).map { earlier, later in
-            later.sentAt - earlier.sentAt
-        }
-        let interval = intervals.median ?? .zero
-        let latency = copies.map { $0.time - $0.sentAt }.median ?? .zero
-        return interval <= latency * 4 + Self.reactionTime
-    }
-}
-
-extension ValueFlow {
-    /// True if each of the first three values was forwarded as soon as a client had added it.
-    fileprivate var forwardsFirstValuesAtOnce: Bool {
-        additions.keys.sorted().prefix(3).allSatisfy { value in
-            guard let addition = additions[value] else { return false }
-            return forwardsAtOnce(value, after: addition)
-        }
-    }
-
-    fileprivate func mostlyForwardsAtOnce(_ value: ValueID, after arrivals: ArraySlice<Message>)
-        -> Bool
-    {
-        let promptCount = arrivals.count { forwardsAtOnce(value, after: $0) }
-        return promptCount * 2 > arrivals.count
-    }
-
-    /// Returns true if the receiver of `trigger` sent a message with only `value` within the
-    /// `reactionTime`.
-    private func forwardsAtOnce(_ value: ValueID, after trigger: Message) -> Bool {
-        guard let arrival = trigger.arrivalOrder else { return false }
-
-        return carriers.contains { carrier in
-            carrier.message.sender == trigger.destination && carrier.values == ValueSet([value])
-                && carrier.message.sendOrder > arrival
-                && carrier.message.sentAt - trigger.time < Diagnosis.reactionTime
-        }
+        // A storm ends the run before it can show whether the messages would die out.
+        let hasOutlastedRecovery = trafficLog.timing.finalReadsStart != nil
+        return forwardingHabits?.findForwardingOfKnownValues(
+            as: .forwardingLoop,
+            ending: hasOutlastedRecovery ? ", and values circulate for ever" : "")
     }
 }

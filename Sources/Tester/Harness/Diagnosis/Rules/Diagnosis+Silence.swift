@@ -12,7 +12,7 @@ extension Diagnosis {
             grouping: trafficLog.messages.filter(\.hasTimedOut), by: \.destination)
         let firstTimeouts = nodeNames.compactMap { timeoutsByNode[$0]?.first }
 
-        for rule in [findDeadlock, blockedByPartition, futileRequest, droppedRequests] {
+        for rule in [findDeadlock, blockedByPartition, futileRequest] {
             for timedOut in firstTimeouts {
                 if let mistake = rule(timedOut) { return mistake }
             }
@@ -123,69 +123,5 @@ extension Diagnosis {
         default:
             return "The same request will get the same error."
         }
-    }
-
-    // MARK: Dropped requests
-
-    /// A period in which a node waited for another node or a service on behalf of a client.
-    private struct ReplyWait {
-        /// The position at which the client's request arrived.
-        let start: Int
-        /// The position at which the awaited reply arrived.
-        let end: Int
-        let responder: String
-
-        func surrounds(_ position: Int) -> Bool { start < position && position < end }
-    }
-
-    /// Finds a node that drops requests while it waits for the reply to its own request.
-    ///
-    /// The evidence is that the unanswered requests are exactly those that arrived during a wait. A
-    /// single exception before the end of the last wait rules it out.
-    ///
-    ///     n0 drops each request that comes while it waits for lin-kv: 12 of 40 never got an answer
-    private func droppedRequests(_ timedOut: Message) -> Mistake? {
-        let node = timedOut.destination
-        let requests = trafficLog.requests(to: node)
-        let waits = replyWaits(of: node, serving: requests)
-        guard let firstWait = waits.first, let lastWait = waits.last else { return nil }
-
-        var droppedCount = 0
-        var answeredCount = 0
-        for request in requests {
-            guard let position = request.arrivalOrder, position < lastWait.end else { continue }
-            let isDuringWait = waits.contains { $0.surrounds(position) }
-            let isDropped = request.answerIndex == nil
-            guard isDropped == isDuringWait else { return nil }
-
-            if isDropped { droppedCount += 1 } else { answeredCount += 1 }
-        }
-        guard droppedCount >= 2, answeredCount >= 2 else { return nil }
-
-        return Mistake(
-            .droppedRequests, of: node, at: timedOut.sentAt,
-            "drops each request that comes while it waits for \(firstWait.responder): "
-                + "\(droppedCount) of \(droppedCount + answeredCount) never got an answer",
-            evidence: [timedOut.line],
-            advice: "Keep other messages while you wait for a reply, and handle them after it.")
-    }
-
-    /// Returns a wait for each answered client request during which the node asked somebody else.
-    /// The wait lasts until the reply to the last of the node's answered requests arrives.
-    private func replyWaits(of node: String, serving clientRequests: [Message]) -> [ReplyWait] {
-        let ownRequests = nonClientMessages.filter { $0.sender == node && $0.answerIndex != nil }
-
-        var waits: [ReplyWait] = []
-        for request in clientRequests {
-            guard let start = request.arrivalOrder, let answer = trafficLog.answer(to: request)
-            else { continue }
-
-            let asked = ownRequests.between(start, and: answer.sendOrder, by: \.sendOrder)
-            guard let last = asked.last, let end = trafficLog.answer(to: last)?.arrivalOrder,
-                end > start
-            else { continue }
-            waits.append(ReplyWait(start: start, end: end, responder: last.destination))
-        }
-        return waits
     }
 }
