@@ -113,6 +113,9 @@ extension ChallengeVerdict.Gap {
             "it needs --node-count \(required), and the run had \(count.groupedWithNoun("node"))"
         case .rate(let rate, let required):
             "it needs --rate \(required.compactText), not \(rate.compactText)"
+        case .heldBack(let count, let fullCount):
+            "slow replies held the clients to \(count.grouped) of about \(fullCount.grouped) "
+                + "operations, so answer each request before you forward its value"
         // The duration is nil if the clients never stop.
         case .duration(nil, let required):
             "it needs --time-limit \(required.inSeconds.compactText)"

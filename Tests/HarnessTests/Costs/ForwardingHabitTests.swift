@@ -192,6 +192,12 @@ struct ForwardingHabitTests {
         #expect(abs(measured / (try #require(findings.predictedCost)) - 1) < 0.05)
     }
 
+    @Test func `A run that keeps the limits only at a lighter load does not pass`() throws {
+        let run = try ScriptedRun(plan("--challenge 3e --topology tree4"), Self.patient.program)
+        let verdict = try #require(run.record.judgement.decisiveResults.last).overallVerdict
+        #expect(run.record.load.fullCountIfHeldBack != nil && verdict != .passed, run.comment)
+    }
+
     @Test func `A limit that a busy machine leaves unjudged keeps its recommendation`() throws {
         var hasStalled = false
         let run = try ScriptedRun(

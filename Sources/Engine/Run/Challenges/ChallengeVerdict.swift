@@ -24,6 +24,8 @@ package enum ChallengeVerdict: Hashable, Sendable {
     package enum Gap: Hashable, Sendable {
         case nodeCount(Int, required: Int)
         case rate(Double, required: Double)
+        /// Slow replies have held the clients to `count` of the operations that the rate asks for.
+        case heldBack(count: Int, of: Int)
         /// The time for which clients operate; nil if they never stop.
         case duration(TimeSpan?, required: TimeSpan)
         /// The quiet time before the final reads.

@@ -39,6 +39,11 @@ extension TestRecord {
 
             evidence.gaps += plan.options(differingFrom: challenge).map { .option($0) }
 
+            // With few reads, the stable latencies keep any limit.
+            if challenge.limits != nil, let fullCount = load.fullCountIfHeldBack {
+                evidence.gaps.append(.heldBack(count: load.operationCount, of: fullCount))
+            }
+
             let verdict = challenge.rules.verdict(on: evidence)
             return ChallengeResult(
                 name: challenge.name, limits: challenge.limits, verdicts: [verdict])
