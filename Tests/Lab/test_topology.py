@@ -44,6 +44,16 @@ def test_a_layout_has_few_more_crossings_than_that_of_neato(name):
     assert report("-", input=dot)["links"] == len(links) == EXPECTED[name]["links"]
 
 
+def test_the_weak_points_of_a_heap_follow_its_directions():
+    heap = report("heap")
+    assert heap["cut-node-names"] == ["n0", "n11", "n22"]
+    assert ["n11", "n23"] in heap["bridge-names"]
+
+
+def test_both_self_loops_of_a_single_node_carry_a_message():
+    assert report("heap", "--node-count", "1")["flood-messages"] == 2
+
+
 def test_names_survive_utf_16():
     assert "Łódź" in output("topology", GRAPHS / "utf-16.csv", "--format", "dot")
 

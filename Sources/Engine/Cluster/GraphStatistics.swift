@@ -1,9 +1,10 @@
-/// The size and the connectivity of a graph. Duplicate links count once.
+/// The size and the connectivity of a graph. Duplicate links between two nodes count once.
 ///
-/// `TopologyGraph.statistics` computes them in linear time. The lengths of paths take longer, and
-/// are in `HopStatistics`.
+/// `TopologyGraph.statistics` computes them in nearly linear time. The lengths of paths take
+/// longer, and are in `HopStatistics`.
 package struct GraphStatistics: Hashable, Sendable {
-    /// A link without which the graph has more components; `first` has the lower index.
+    /// A link whose loss splits the graph. If the search `followsDirections`, it leads from `first`
+    /// to `second`; otherwise `first` has the lower index.
     package struct Bridge: Hashable, Sendable {
         package let first: NodeID
         package let second: NodeID
@@ -27,9 +28,9 @@ package struct GraphStatistics: Hashable, Sendable {
     package private(set) var componentSizes: [Int] = []
     /// A pair of nodes without a path from the first to the second; nil if there is none.
     package private(set) var missingPath: MissingPath?
-    /// The nodes without which the graph has more components, ignoring directions; ascending.
+    /// The nodes whose loss leaves two others without a path; ascending.
     package private(set) var cutVertices: [NodeID] = []
-    /// The bridges, ignoring directions; ascending.
+    /// The bridges, ascending.
     package private(set) var bridges: [Bridge] = []
     /// The number of messages when a value floods from the first node over equal latencies; nil if
     /// the graph is not connected. Acknowledgements do not count.
@@ -41,7 +42,11 @@ package struct GraphStatistics: Hashable, Sendable {
     /// For a directed graph, this means strongly connected.
     package var isConnected: Bool { missingPath == nil }
 
-    /// Computes the statistics in O(n + links), without recursion.
+    /// True if the cut vertices and bridges are those of a strongly connected graph with one-way
+    /// links. In any other graph, they are those that add a component, ignoring directions.
+    package var followsDirections: Bool { isDirected && isConnected }
+
+    /// Computes the statistics without recursion, in O(n + links) for an undirected graph.
     fileprivate init(_ graph: TopologyGraph) {
         let forward = CompactGraph(graph)
         let backward = forward.reversed
@@ -67,6 +72,28 @@ package struct GraphStatistics: Hashable, Sendable {
             // `CompactGraph` has dropped the self-loops, each of which carries one message.
             floodMessageCount = search.floodMessageCount + selfLoopCount
         }
+        if followsDirections { findWeakPoints(forward: forward, backward: backward) }
+    }
+
+    /// Finds the strong articulation points and strong bridges (Italiano, Laura and Santaroni).
+    ///
+    /// The loss of such a node or link cuts some node off from a root, in one of the two
+    /// directions. That does not reveal the root itself, so a second root is needed.
+    private mutating func findWeakPoints(forward: CompactGraph, backward: CompactGraph) {
+        var isCutVertex = [Bool](repeating: false, count: nodeCount)
+        var links: [Bridge] = []
+        for root in 0...1 {
+            let outward = DominatorTree(forward, reversed: backward, root: root)
+            let inward = DominatorTree(backward, reversed: forward, root: root)
+            for node in outward.cutVertices + inward.cutVertices { isCutVertex[node.index] = true }
+            links += outward.bridges
+            links += inward.bridges.map { Bridge(first: $0.second, second: $0.first) }
+        }
+
+        cutVertices = isCutVertex.indices.filter { isCutVertex[$0] }.map(NodeID.init)
+        links.sort { ($0.first, $0.second) < ($1.first, $1.second) }
+        bridges = []
+        for link in links where link != bridges.last { bridges.append(link) }
     }
 
     /// Returns two nodes without a path; nil if there are none. `search` has run from node 0, and
@@ -91,7 +118,7 @@ package struct GraphStatistics: Hashable, Sendable {
 }
 
 extension TopologyGraph {
-    /// The statistics that take linear time; see also `hopStatistics`.
+    /// The statistics that take little time; see also `hopStatistics`.
     package var statistics: GraphStatistics { GraphStatistics(self) }
 
     /// The number of links without self-loops. In a directed graph, each direction counts.
@@ -100,7 +127,10 @@ extension TopologyGraph {
         return graph.linkCount(isDirected: graph.isDirected(reversed: graph.reversed))
     }
 
+    /// A self-loop that is listed twice, as in a `heap` of one node, counts twice: each carries a
+    /// message.
     package var selfLoopCount: Int {
-        neighbors.indices.count { neighbors[$0].contains(NodeID($0)) }
+        neighbors.indices.reduce(0) { sum, node in sum + neighbors[node].count { $0.index == node }
+        }
     }
 }

@@ -130,7 +130,7 @@ struct TopologyReport {
     private var weakPointFacts: [Fact] {
         // The lists are lazy, because only their first items are named.
         let vertices = statistics.cutVertices.lazy.map(labeledName(of:))
-        let dash = " -- ".nonBreaking
+        let dash = (statistics.followsDirections ? " -> " : " -- ").nonBreaking
         let bridges = statistics.bridges.lazy.map {
             labeledName(of: $0.first) + dash + labeledName(of: $0.second)
         }
@@ -139,7 +139,8 @@ struct TopologyReport {
 
     /// Returns the number of cut vertices or bridges, and the first of them: `2: n1, n2`.
     private func summary(of items: some Collection<String>) -> String {
-        let note = statistics.isDirected ? ", ignoring directions" : ""
+        let ignoresDirections = statistics.isDirected && !statistics.followsDirections
+        let note = ignoresDirections ? ", ignoring directions" : ""
         if items.isEmpty { return "none\(note)" }
 
         let list = items.listed(atMost: Self.maxListedCount, separator: ", ")

@@ -38,6 +38,37 @@ import Testing
         #expect(search.floodMessageCount == 5)
     }
 
+    @Test(arguments: UInt64(0)..<60)
+    func theWeakPointsOfADirectedGraphAgreeWithTheDefinitions(seed: UInt64) throws {
+        var random = RandomStream(seed: seed, purpose: .node)
+        let count = Int.random(in: 3...9, using: &random)
+        // A cycle connects the graph. Its first link has none back, so the graph is directed.
+        let cycle = Array(0..<count).shuffled(using: &random)
+        var links = cycle.indices.map { [cycle[$0], cycle[($0 + 1) % count]] }
+        for _ in 0..<Int.random(in: 0...(2 * count), using: &random) {
+            let link = (0..<2).map { _ in Int.random(in: 0..<count, using: &random) }
+            if !links.contains(link), link != links[0].reversed() { links.append(link) }
+        }
+
+        func splits(_ rest: [[Int]], without lost: Int? = nil) -> Bool {
+            let table = Self.distances(count, rest.map { ($0[0], $0[1]) })
+            let nodes = (0..<count).filter { $0 != lost }
+            return nodes.contains { from in nodes.contains { table[from][$0] == 99 } }
+        }
+        let cuts = (0..<count).filter { node in
+            splits(links.filter { !$0.contains(node) }, without: node)
+        }
+        let bridges = links.filter { link in splits(links.filter { $0 != link }) }
+
+        let lists = (0..<count).map { node in links.filter { $0[0] == node }.map { NodeID($0[1]) } }
+        let statistics = TopologyGraph(neighbors: lists).statistics
+        try #require(statistics.followsDirections)
+        #expect(statistics.cutVertices.map(\.index) == cuts)
+        #expect(
+            statistics.bridges.map { [$0.first.index, $0.second.index] }
+                == bridges.sorted { $0.lexicographicallyPrecedes($1) })
+    }
+
     @Test func smallGraphsAgreeWithTheDefinitions() {
         for seed: UInt64 in 0..<80 {
             var random = RandomStream(seed: seed, purpose: .node)
@@ -58,14 +89,16 @@ import Testing
             let cuts = (0..<count).filter { node in
                 Self.componentCount(count, arcs.filter { $0.0 != node && $0.1 != node }) > parts + 1
             }
-            #expect(statistics.cutVertices.map(\.index) == cuts, "seed \(seed)")
             let ends: [[Int]] = arcs.map { [min($0.0, $0.1), max($0.0, $0.1)] }
             let bridges = Set(ends).filter { link in
                 Self.componentCount(count, zip(arcs, ends).filter { $0.1 != link }.map(\.0)) > parts
             }
-            #expect(
-                Set(statistics.bridges.map { [$0.first.index, $0.second.index] }) == bridges,
-                "seed \(seed)")
+            if !statistics.followsDirections {
+                #expect(statistics.cutVertices.map(\.index) == cuts, "seed \(seed)")
+                #expect(
+                    Set(statistics.bridges.map { [$0.first.index, $0.second.index] }) == bridges,
+                    "seed \(seed)")
+            }
 
             let all = Array(Self.distances(count, arcs).joined())
             let hops = graph.hopStatistics()
