@@ -137,13 +137,30 @@ import Testing
 
     @Test(arguments: [
         ("a b\nc d", "2 parts"), ("digraph { a -> b }", "from 'b' to 'a'"),
-        ("a b\nb b", "1 self-loop"),
-        ("a b\nb A", "look alike"), ("graph { a [pos=left] }", "f:1: the position"),
-        ("graph { a } graph { b }", "first graph"),
+        ("a b\nb b", "1 self-loop"), ("graph { a [pos=left] }", "f:1: the position"),
     ])
-    func aDoubtfulFileGetsOneWarning(text: String, warning: String) throws {
+    func aRemarkableFileGetsOneWarning(text: String, warning: String) throws {
         let warnings = try TopologyGraph.read(text, called: "f").metadata.warnings
         #expect(warnings.count == 1 && warnings[0].contains(warning), "\(warnings)")
+    }
+
+    @Test(arguments: [
+        ("a b\nb A", "look alike", GraphFormat.edgeList),
+        ("graph { a } graph { b }", "first graph", .dot),
+        ("0 localhost 5000\n1 localhost 5001", "a table of nodes", .edgeList),
+        (#"{"nodes": ["a"], "links": [["a", "z"]]}"#, "f:1: a link names 'z'", .json),
+        (#"{"n": 3, "edges": [["a", "b"]]}"#, "has 3 nodes, but names 2", .json),
+        ("graph [ node [ id 0 ] edge [ source 0 target 1 ] ]", "a link names '1'", .gml),
+    ])
+    func aDoubtfulFileIsReadOnlyInAGivenFormat(text: String, cause: String, format: GraphFormat)
+        throws
+    {
+        let error = try #require(throws: GraphFileError.self) {
+            try TopologyGraph.read(text, called: "f")
+        }
+        #expect(error.description.contains(cause))
+        #expect(error.problem.hasSuffix("give '--topology-format \(format.rawValue)'"))
+        #expect(throws: Never.self) { try TopologyGraph.read(text, called: "f", format: format) }
     }
 
     @Test func writtenGraphsAreReadBack() throws {

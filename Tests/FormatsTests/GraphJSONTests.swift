@@ -56,16 +56,18 @@ import Testing
         }
     }
 
-    @Test func nodesThatAreOnlyCountedOrOnlyLinkedAreKept() throws {
+    @Test func nodesThatAreOnlyCountedAreKept() throws {
         #expect(
             try TopologyGraph(parsing: #"{"n": 3, "edges": [[0, 1]]}"#).names == ["0", "1", "2"])
-        let (graph, metadata) = try TopologyGraph.read(
-            #"{"nodes": ["a"], "links": [["a", "z"]]}"#, called: "f")
-        #expect(graph.names == ["a", "z"])
-        #expect(
-            metadata.warnings == [
-                "f:1: a link names 'z', which is not among the nodes: it is added"
-            ])
+    }
+
+    @Test(arguments: [
+        #"[{"name":"a", "nodeId":0, "peers":["b"]}, {"name":"b", "nodeId":1, "peers":["a"]}]"#,
+        #"[{"id": 7, "host": "a", "peers": ["b"]}, {"id": 8, "host": "b", "peers": ["a"]}]"#,
+        #"{"0": {"name": "a", "peers": ["b"]}, "1": {"name": "b", "peers": ["a"]}}"#,
+    ])
+    func nodesHaveTheNamesThatTheirNeighboursUse(text: String) throws {
+        #expect(try GraphFileTests.links(in: text) == "a-b")
     }
 
     @Test func rowsThatFitTwoFormatsAreRefused() throws {

@@ -26,24 +26,34 @@ import Testing
     }
 
     @Test(
-        "a line that may be one link is read, with a warning",
+        "a line that may be one link is read only in a given format",
         arguments: [
             "dc-1,dc-2,link-1", "eu-west,west-us", "a-b, b-c", "0-1, 0-2", "12:34:56 gateway",
             "a b {'path': [[1, 2], [3, 4]]}", "Graph with 4 nodes and 4 edges", "node[a[1]] b",
         ])
     func doubt(text: String) throws {
-        let file = try TopologyGraph.read(text, called: nil)
-        #expect(file.graph.nodeCount == 2 && file.metadata.warnings.count == 1)
+        let error = try #require(throws: GraphFileError.self) { try TopologyGraph(parsing: text) }
+        #expect(error.problem.hasSuffix("give '--topology-format edge-list'"))
+        #expect(try TopologyGraph.read(text, called: nil, format: .edgeList).graph.nodeCount == 2)
     }
 
     @Test(
-        "names that resemble other text are read",
+        "names that resemble other text are read once the format is confirmed",
         arguments: [
             ("2026-01-01 12:00:00\tdepot\n2026-01-01 12:05:00\tdepot", 3),
             ("source,target\n\"1\",2,5\n\"2\",3,5", 3),
         ])
     func resemblance(text: String, nodeCount: Int) throws {
-        #expect(try TopologyGraph(parsing: text).nodeCount == nodeCount)
+        #expect(try Self.confirmedGraph(in: text).nodeCount == nodeCount)
+    }
+
+    /// Returns the graph in `text`, as an edge list if the reader asks only for that confirmation.
+    private static func confirmedGraph(in text: String) throws -> TopologyGraph {
+        do {
+            return try TopologyGraph(parsing: text)
+        } catch  where error.problem.contains("to read the file as it is") {
+            return try TopologyGraph.read(text, called: nil, format: .edgeList).graph
+        }
     }
 
     /// Each text that is refused stands beside a similar graph, with its number of nodes.
@@ -74,9 +84,9 @@ import Testing
         ])
     func border(other: String, graph: String, nodeCount: Int) throws {
         #expect(throws: GraphFileError.self) {
-            try TopologyGraph(parsing: other.replacing("'", with: "\""))
+            try Self.confirmedGraph(in: other.replacing("'", with: "\""))
         }
-        let read = try TopologyGraph(parsing: graph.replacing("'", with: "\""))
+        let read = try Self.confirmedGraph(in: graph.replacing("'", with: "\""))
         #expect(read.nodeCount == nodeCount)
     }
 
@@ -106,14 +116,14 @@ import Testing
     }
 
     @Test(
-        "a wide table gets a warning only if its first columns seem to be settings",
+        "a wide table is refused only if its first columns seem to be settings",
         arguments: [
             ("size,shape,seed,cost\n25,ring,1,7\n25,ring,2,8", true),
             ("left,right,seed,cost\na,b,1,7\nb,c,2,8", false),
             ("source,target,seed,cost\na,b,1,7\na,b,2,8", false),
         ])
-    func wideTable(text: String, warns: Bool) throws {
-        #expect(try TopologyGraph.read(text, called: nil).metadata.warnings.isEmpty == !warns)
+    func wideTable(text: String, isRefused: Bool) {
+        #expect(((try? TopologyGraph(parsing: text)) == nil) == isRefused)
     }
 
     @Test("a part of a hardware address is no time")
@@ -125,7 +135,7 @@ import Testing
     }
 
     @Test(
-        "the row names of R are refused, or get a warning if they have no quotes",
+        "the row names of R are refused, with or without quotes",
         arguments: [" ", "\t", ","])
     func rowNames(separator: String) throws {
         let text = "'from' 'to'\n'1' 2 1\n'2' 3 1\n'3' 4 1".replacing(" ", with: separator)
@@ -133,8 +143,10 @@ import Testing
             try TopologyGraph(parsing: text.replacing("'", with: "\""))
         }
 
-        let file = try TopologyGraph.read(text.replacing("'", with: ""), called: nil)
-        #expect(file.metadata.warnings.contains { "\($0)".contains("only numbers the rows") })
+        let error = try #require(throws: GraphFileError.self) {
+            try TopologyGraph(parsing: text.replacing("'", with: ""))
+        }
+        #expect(error.problem.contains("only numbers the rows"))
     }
 
     @Test("such a line is also found among links")

@@ -89,7 +89,6 @@ import Testing
         ("{0: [1, 2], 1: [], 2: []}", "taken to go both ways"),
         ("0: 1 2\n1: 0 2\n2: 0 1\n3: 2", "f:4: '3' has a link to '2', but there is none back"),
         ("0 5 999 1\n5 0 2 999\n999 2 0 3\n1 999 3 0", "999 is taken for a missing link"),
-        ("0 localhost 5000\n1 localhost 5001", "a table of nodes"),
     ])
     func aGuessGetsAWarning(text: String, warning: String) throws {
         let warnings = try TopologyGraph.read(text, called: "f").metadata.warnings

@@ -94,18 +94,21 @@ def test_a_table_of_nodes_may_be_long():
 
 
 @pytest.mark.parametrize(
-    ("text", "counts", "warning"),
+    ("text", "counts", "cause"),
     [
-        ("a,b\nb,c\nsource,target\nc,d\nd,e\n", (5, 4), "above this header are read as links"),
-        (f"Date,2024\n{LINKS}", (3, 2), "'Date 2024' is taken for a title"),
-        (f"x,y\ny,z\n{LINKS}", (3, 2), "2 rows from this line on are ignored"),
+        ("a,b\nb,c\nsource,target\nc,d\nd,e\n", (5, 4), "above this header seem to be links"),
+        (f"x,y\ny,z\n{LINKS}", (3, 2), "2 rows from this line on belong to no table"),
         (f"id,label\na,A\nb,B\n{LINKS}", (3, 2), "'c', which is not among the nodes"),
     ],
 )
-def test_no_row_above_a_header_is_lost_silently(text, counts, warning):
-    nodes, links, warnings = described(text)
-    assert (nodes, links) == counts
-    assert warning in warnings
+def test_doubtful_rows_above_a_header_need_a_format(text, counts, cause):
+    assert described(text, "--topology-format", "edge-list")[:2] == counts
+    refusal("topology", "net.csv", says=[cause, "'--topology-format edge-list'"])
+
+
+def test_a_title_above_a_header_is_not_lost_silently():
+    nodes, links, warnings = described(f"Date,2024\n{LINKS}")
+    assert (nodes, links) == (3, 2) and "'Date 2024' is taken for a title" in warnings
 
 
 def test_nodes_may_be_called_like_headings():
@@ -115,10 +118,9 @@ def test_nodes_may_be_called_like_headings():
 def test_a_large_entry_of_a_matrix_can_be_a_weight():
     far = ",a,b,c,d\na,0,10,12,100\nb,10,0,15,100\nc,12,15,0,100\nd,100,100,100,0\n"
     gap = ",a,b,c\na,0,10,100\nb,10,0,15\nc,100,15,0\n"
-    for text, guess, everything in [(far, 6, 6), (gap, 2, 3)]:
-        _, links, warnings = described(text)
-        assert links == guess and "'--topology-format matrix'" in warnings
-        assert described(text, "--topology-format", "matrix")[1:] == (everything, "")
+    for text, links in [(far, 6), (gap, 3)]:
+        assert described(text, "--topology-format", "matrix")[1:] == (links, "")
+        refusal("topology", "net.csv", says=["write 0", "'--topology-format matrix'"])
 
 
 @pytest.mark.parametrize("links, origin, position", [

@@ -2,12 +2,15 @@ import Text
 
 /// A mistake in a graph file, such as `net.dot:3: expected the name of a node, found '}'`.
 ///
-/// A parser throws it if the file cannot be read, and otherwise collects it as a warning.
+/// A parser throws it if the file cannot be read, and otherwise collects it as a warning. A warning
+/// is a *doubt* if the graph may not be the one that was meant. The file is then refused, unless
+/// the user confirms the reading with `--topology-format`.
 package struct GraphFileError: Error, Equatable, CustomStringConvertible {
     package let problem: String
     /// The line number, counted from 1; 0 if the mistake is not in a single line.
     package let line: Int
     package let file: String?
+    private(set) var isDoubt = false
 
     init(_ problem: String, line: Int = 0, file: String? = nil) {
         self.problem = problem
@@ -24,15 +27,21 @@ package struct GraphFileError: Error, Equatable, CustomStringConvertible {
 
     // MARK: Warnings
 
-    /// Returns the warning about nodes that occur in links but not in the list of nodes, such as
-    /// `a link names 'c', which is not among the nodes: it is added`. `names` must not be empty.
+    static func doubt(_ problem: String, line: Int = 0) -> GraphFileError {
+        var doubt = GraphFileError(problem, line: line)
+        doubt.isDoubt = true
+        return doubt
+    }
+
+    /// Returns the doubt about nodes that occur in links but not in the list of nodes. `names` must
+    /// not be empty.
     static func unlistedNodes(_ names: [String], line: Int) -> GraphFileError {
         let problem =
             names.count == 1
-            ? "a link names \(names[0].quotedExcerpt), which is not among the nodes: it is added"
+            ? "a link names \(names[0].quotedExcerpt), which is not among the nodes"
             : "links name \(names.count.grouped) nodes that are not listed, such as "
-                + "\(names[0].quotedExcerpt): they are added"
-        return GraphFileError(problem, line: line)
+                + names[0].quotedExcerpt
+        return .doubt("\(problem): correct the name, or list the node", line: line)
     }
 
     /// Returns a warning such as `2 groups have no links: only the members are nodes`.
@@ -45,7 +54,7 @@ package struct GraphFileError: Error, Equatable, CustomStringConvertible {
     }
 
     static func secondGraph(line: Int) -> GraphFileError {
-        GraphFileError("only the first graph of the file is read", line: line)
+        .doubt("only the first graph of the file can be read: delete the others", line: line)
     }
 
     static func ignoredSelfLoops(_ count: Int) -> GraphFileError {

@@ -39,6 +39,11 @@ extension TopologyGraph {
         do throws(GraphFileError) {
             (builder, format) = try parse(bytes, as: givenFormat)
             graph = try builder.finish()
+            if givenFormat == nil, let doubt = builder.warnings.first(where: \.isDoubt) {
+                throw GraphFileError(
+                    "\(doubt.problem); to read the file as it is, give '--topology-format "
+                        + "\(format.rawValue)'", line: doubt.line)
+            }
         } catch {
             throw error.inFile(called: name)
         }

@@ -55,7 +55,7 @@ extension GraphJSONParser {
 
         // If the graph has both keys, 'links' wins. Equal paths mean that there is only 'edges'.
         if let edges = graph["edges"], edges.path != links.path, edges.value != links.value {
-            warn("'edges' differs from 'links', and is ignored: delete one", at: edges)
+            doubt("'edges' differs from 'links', which counts: delete one", at: edges)
         }
         return links
     }

@@ -117,7 +117,7 @@ extension GraphJSONParser {
     /// 1. No node is listed, or every end names a listed node, as in `["a", "b"]`: the named nodes.
     /// 2. Every end is the index of a listed node, as in `[0, 1]`: the nodes at those indices.
     /// 3. No end names a listed node, as in `["x", "y"]`: an error.
-    /// 4. Only some ends name listed nodes, as in `["a", "c"]`: the rest are added, with a warning.
+    /// 4. Only some ends name listed nodes, as in `["a", "c"]`: the rest are added, with a doubt.
     private mutating func resolveEnds(_ ends: [Element]) throws(GraphFileError) -> [Int] {
         let listedCount = builder.nodeNames.count
         // An entry is nil if no listed node has that end as its name.

@@ -73,7 +73,11 @@ extension GraphJSONParser {
         let entries = graph.children
         let keys = graph.keys
         let areRecords = Self.areRecords(entries, keys: keys)
-        let nodes = try addNodes(for: entries, keys: keys, areRecords: areRecords)
+        let ownNames = entries.indices.map { index in
+            keys?[index] ?? entries[index][Self.idKeys]?.nodeName ?? "\(index)"
+        }
+        let usedNames = areRecords ? namesInLists(of: entries, unlike: ownNames) : nil
+        let nodes = try addNodes(for: entries, names: usedNames ?? ownNames, areRecords: areRecords)
 
         // With '--topology-format neighbor-list', the user says that every key is a neighbour.
         let isDeclaredByUser = rowFormat == .neighborList
@@ -104,15 +108,43 @@ extension GraphJSONParser {
         }
     }
 
-    /// Returns the node of each entry, adding it if it is new. Its name is the entry's key, or else
-    /// its id, or else its index.
+    /// Returns the names of the `records` if their lists do not use the `ownNames`, but another
+    /// member of the records, such as `name` here; otherwise nil.
+    ///
+    ///     [{"id": 0, "name": "a", "peers": ["b"]}, {"id": 1, "name": "b", "peers": ["a"]}]
+    private func namesInLists(of records: [Element], unlike ownNames: [String]) -> [String]? {
+        // Nodes that the file lists apart from the records have their names already.
+        guard builder.nodeNames.isEmpty else { return nil }
+
+        let lists = records.compactMap(Self.neighborList(in:))
+        let mentioned = lists.flatMap { list in
+            list.keys ?? list.children.compactMap { neighbor(in: $0).element.nodeName }
+        }
+        // The names are compared as bytes, which are quick to hash.
+        let mentionedBytes = Set(mentioned.map { Array($0.utf8) })
+        func matchCount(of names: [String]) -> Int {
+            let distinct = Set(names.map { Array($0.utf8) })
+            return distinct.count == records.count ? distinct.intersection(mentionedBytes).count : 0
+        }
+
+        var best: (names: [String]?, matchCount: Int) = (nil, matchCount(of: ownNames))
+        for key in (records.first?.keys ?? []).prefix(Self.maximumIDCandidateCount) {
+            guard best.matchCount < mentionedBytes.count else { break }
+            let lowercaseKey = key.prefix(Self.maximumIDKeyLength).lowercased()
+            let names = records.compactMap { $0[lowercaseKey]?.nodeNameWithinLimit }
+            let count = matchCount(of: names)
+            if count > best.matchCount { best = (names, count) }
+        }
+        return best.names
+    }
+
+    /// Returns the node of each entry, adding it if it is new.
     private mutating func addNodes(
-        for entries: [Element], keys: [String]?, areRecords: Bool
+        for entries: [Element], names: [String], areRecords: Bool
     ) throws(GraphFileError) -> [Int] {
         var nodes: [Int] = []
         var seenNodes: Set<Int> = []
-        for (index, entry) in entries.enumerated() {
-            let name = keys?[index] ?? entry[Self.idKeys]?.nodeName ?? "\(index)"
+        for (name, entry) in zip(names, entries) {
             let node = try findOrAddNode(name, at: entry)
             guard seenNodes.insert(node).inserted else {
                 throw makeError("\(name.quotedExcerpt) has a second list: merge the two", at: entry)

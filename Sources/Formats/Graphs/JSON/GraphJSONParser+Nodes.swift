@@ -37,9 +37,9 @@ extension GraphJSONParser {
     }
 
     /// The most keys of a node that are tried as the key of the ids.
-    private static var maximumIDCandidateCount: Int { 30 }
+    static var maximumIDCandidateCount: Int { 30 }
     /// The most characters in the key of the ids.
-    private static var maximumIDKeyLength: Int { 40 }
+    static var maximumIDKeyLength: Int { 40 }
 
     /// Returns the ids of the nodes if they are under a key of the program's own, such as `node_id`
     /// or `mac`; nil if they are not:
@@ -120,7 +120,7 @@ extension GraphJSONParser {
 
     /// Adds the nodes that a graph only counts, such as node 2 in `{"n": 3, "edges": [[0, 1]]}`.
     /// `count` is the value of `n`. The missing names are known only if the nodes are numbered from
-    /// 0 or 1; otherwise nothing is added, with a warning.
+    /// 0 or 1; otherwise nothing is added, with a doubt.
     mutating func addUnlinkedNodes(upTo count: Element) throws(GraphFileError) {
         let namedCount = builder.nodeNames.count
         guard let total = count.value.integer, total > namedCount else { return }
@@ -131,7 +131,9 @@ extension GraphJSONParser {
             numbers.count == namedCount
             && numbers.allSatisfy { $0 >= firstNumber && $0 - firstNumber < total }
         guard areNumbered else {
-            warn("the graph has \(total) nodes, but only \(namedCount) are named", at: count)
+            doubt(
+                "the graph has \(total) nodes, but names \(namedCount): list all of them", at: count
+            )
             return
         }
 

@@ -173,8 +173,8 @@ struct GraphJSONParser {
         GraphFileError(problem, line: line(of: element))
     }
 
-    mutating func warn(_ problem: String, at element: Element) {
-        builder.warnings.append(makeError(problem, at: element))
+    mutating func doubt(_ problem: String, at element: Element) {
+        builder.warnings.append(.doubt(problem, line: line(of: element)))
     }
 
     /// Warns that links name more nodes than the `listedCount` that the file lists. `firstEnd` is

@@ -9,52 +9,37 @@ extension AdjacencyMatrix {
     /// The size from which an entry that stands out is never taken for a weight.
     private static var certainInfinity: Double { 1e9 }
 
-    /// Returns the links, with a warning if the meaning of an entry is a guess, such as
+    /// Returns the links, with a warning if an entry other than 0 is a missing link, such as
     /// `the entry -1 is taken for a missing link, as 0 is`.
     ///
-    /// `isFormatGiven` is true if the user has passed `--topology-format matrix`.
-    func graph(isFormatGiven: Bool) -> (graph: NeighborListGraph, doubt: GraphFileError?) {
-        let entries = entriesOffDiagonal
-        if let large = Self.possibleInfinity(among: entries) {
-            return interpret(largeEntry: large, isFormatGiven: isFormatGiven)
-        }
-
-        // If the matrix already writes 0 for a missing link, -1 may have been meant as a weight.
-        let isMinusOneInDoubt = entries.contains(-1) && entries.contains(0) && !isLaplacian
-        let doubt = GraphFileError("the entry -1 is taken for a missing link, as 0 is")
-        return (links(omitting: nil), isMinusOneInDoubt ? doubt : nil)
-    }
-
-    /// Returns the links of a matrix whose entry `large` may stand for infinity. The first rule
-    /// that applies decides:
+    /// `isFormatGiven` is true if the user has passed `--topology-format matrix`. An entry that may
+    /// stand for infinity is read by the first rule that applies:
     ///
-    /// 1. From 10⁹ on, the entry is a missing link.
-    /// 2. If the format is given, it is a weight. An entry like 999 still gets a warning.
-    /// 3. If it begins with a 9, like the customary 99 or 999, or if the graph is connected without
-    ///    it, it is a missing link.
-    /// 4. Otherwise, it is a weight, like a 1000 on the only link between two halves of the graph.
-    private func interpret(
-        largeEntry large: Double, isFormatGiven: Bool
-    ) -> (graph: NeighborListGraph, doubt: GraphFileError?) {
+    /// 1. From 10⁹ on, it is a missing link.
+    /// 2. If the format is given, it is a weight.
+    /// 3. The customary 999, 9999 and so on are missing links.
+    /// 4. Any other entry, such as 99 or 1000, could be either, and is an error.
+    func graph(
+        isFormatGiven: Bool
+    ) throws(GraphFileError) -> (graph: NeighborListGraph, warning: GraphFileError?) {
+        let entries = entriesOffDiagonal
+        guard let large = Self.possibleInfinity(among: entries) else {
+            let hasTwoSigns = entries.contains(-1) && entries.contains(0) && !isLaplacian
+            let warning = GraphFileError("the entry -1 is taken for a missing link, as 0 is")
+            return (links(omitting: nil), hasTwoSigns ? warning : nil)
+        }
+
         let text = large.compactText
-        let beginsWithNine = text.hasPrefix("9")
-        let takenForMissing = "the entry \(text) is taken for a missing link, as 0 is"
-        let takenForWeight = "the entry \(text) is taken for a weight: write 0 for a missing link"
-
-        if large >= Self.certainInfinity {
-            return (links(omitting: large), GraphFileError(takenForMissing))
+        if large < Self.certainInfinity {
+            if isFormatGiven { return (links(omitting: nil), nil) }
+            guard text.hasPrefix("999") else {
+                throw GraphFileError(
+                    "the entry \(text) could be a weight or a missing link: write 0 for a missing "
+                        + "link, or give '--topology-format matrix' for a weight")
+            }
         }
-        if isFormatGiven {
-            return (links(omitting: nil), beginsWithNine ? GraphFileError(takenForWeight) : nil)
-        }
-
-        let withoutLarge = links(omitting: large)
-        if beginsWithNine || withoutLarge.isWeaklyConnected {
-            let advice = "if it is a weight, give '--topology-format matrix'"
-            return (withoutLarge, GraphFileError("\(takenForMissing): \(advice)"))
-        }
-        let advice = "or confirm it with '--topology-format matrix'"
-        return (links(omitting: nil), GraphFileError("\(takenForWeight), \(advice)"))
+        let warning = GraphFileError("the entry \(text) is taken for a missing link, as 0 is")
+        return (links(omitting: large), warning)
     }
 
     private func links(omitting infinity: Double?) -> NeighborListGraph {

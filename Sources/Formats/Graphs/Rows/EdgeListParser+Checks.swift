@@ -1,10 +1,10 @@
 /// The checks for rows that split into two nodes, but were probably not meant as those links.
 ///
 /// Almost any table is a valid edge list: `New York Boston` would link `New` with `York`. Clear
-/// cases are errors, and doubtful ones get a warning. `refuseOtherTables` and `checkLinkRows` run
+/// cases are errors, and the others are doubts. `refuseOtherTables` and `checkLinkRows` run
 /// only if the user has not named the format.
 extension EdgeListParser {
-    /// The number of rows on which a warning about the format is based.
+    /// The number of rows on which a doubt about the format is based.
     private static var sampleRowCount: Int { 1_000 }
     /// The number of names that are compared for similar spellings.
     private static var comparedNameCount: Int { 10_000 }
@@ -114,9 +114,8 @@ extension EdgeListParser {
 
     // MARK: Further columns
 
-    /// Checks the rows that remain without titles and header, and returns the warnings about them.
+    /// Checks the rows that remain without titles and header, and returns the doubts about them.
     func checkLinkRows(_ columns: EdgeListColumns) throws(GraphFileError) -> [GraphFileError] {
-        var warnings: [GraphFileError] = []
         if isSplitAtSpaces {
             // A third field may be a weight, a further neighbour, or the rest of a name.
             let widths = Set(rows.map { $0.fields.count })
@@ -129,19 +128,16 @@ extension EdgeListParser {
         }
 
         if looksLikeNodeTable(columns) {
-            warnings.append(
-                GraphFileError(
-                    "the rows are read as links, but look like a table of nodes: if they are "
-                        + "links, give '--topology-format edge-list'"))
-        } else if let header = columns.header, looksLikeMeasurements(columns) {
-            warnings.append(
-                GraphFileError(
-                    "the columns \(header[columns.source].quotedExcerpt) and "
-                        + "\(header[columns.target].quotedExcerpt) are read as links, but most "
-                        + "rows repeat one: call the columns of the nodes 'source' and 'target'",
-                    line: header.line))
+            return [.doubt("the rows look like a table of nodes: write one link per line")]
         }
-        return warnings
+        guard let header = columns.header, looksLikeMeasurements(columns) else { return [] }
+        return [
+            .doubt(
+                "most rows repeat a link between the columns "
+                    + "\(header[columns.source].quotedExcerpt) and "
+                    + "\(header[columns.target].quotedExcerpt): call the columns of the nodes "
+                    + "'source' and 'target'", line: header.line)
+        ]
     }
 
     /// Throws if the rows have only digits, and their `widths`, the numbers of their fields, vary
@@ -249,16 +245,16 @@ extension EdgeListParser {
 
     // MARK: Names
 
-    /// Returns a warning about the first two names that may differ only by a typo, such as
+    /// Returns a doubt about the first two names that may differ only by a typo, such as
     /// `'a' and 'A' look alike, but are two nodes`; nil if there is none.
     static func similarNamesWarning(for names: [String]) -> GraphFileError? {
         var namesByPlainSpelling: [String: String] = [:]
         for name in names.prefix(comparedNameCount) {
             let spelling = plainSpelling(of: name)
             if let other = namesByPlainSpelling.updateValue(name, forKey: spelling) {
-                return GraphFileError(
-                    "\(other.quotedExcerpt) and \(name.quotedExcerpt) look alike, but are two nodes"
-                )
+                return .doubt(
+                    "\(other.quotedExcerpt) and \(name.quotedExcerpt) look alike, but are two "
+                        + "nodes: spell each node in one way")
             }
         }
         return nil

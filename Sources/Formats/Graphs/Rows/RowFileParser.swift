@@ -205,7 +205,7 @@ struct RowFileParser {
     }
 
     private mutating func add(_ matrix: AdjacencyMatrix) throws(GraphFileError) -> GraphFormat {
-        let (graph, entryWarning) = matrix.graph(isFormatGiven: !isGuessing)
+        let (graph, entryWarning) = try matrix.graph(isFormatGiven: !isGuessing)
         builder.units.mayNumbersEndInUnits = false
         for mention in matrix.unitMentions { builder.units.add(mention) }
         warn(about: matrix.titleRows, above: graph)
@@ -318,9 +318,10 @@ struct RowFileParser {
 
         // Implicit nodes are a guess, unless each link is listed at both ends.
         if let first = lists.firstImplicitNodeNumber, !graph.isSymmetric {
-            warn(
-                "the rows are taken for the neighbours of the nodes \(first), \(first + 1) and so "
-                    + "on: if they begin with their node, put a colon after it")
+            builder.warnings.append(
+                .doubt(
+                    "the rows seem to be the neighbours of the nodes \(first), \(first + 1) and "
+                        + "so on: begin each with its node and a colon"))
         }
 
         let directionWarning = try graph.add(to: &builder, direction: lists.direction)
@@ -346,22 +347,17 @@ struct RowFileParser {
         guard isGuessing else { return false }
 
         let rows = "the rows in \(section.lineRangeDescription)"
-        let advice = "give '--topology-format edge-list'"
         guard section.evidence == .likely else {
             throw GraphFileError(
                 "\(rows) could be nodes or links: for nodes, put a header such as 'id x y' above "
-                    + "them; for links, \(advice)")
+                    + "them; for links, give '--topology-format edge-list'")
         }
         try NodeSection.add(section.nodeRows, to: &builder)
-        warn("\(rows) are read as nodes: if they are links, \(advice)")
+        builder.warnings.append(GraphFileError("\(rows) are read as nodes"))
         return true
     }
 
     // MARK: Warnings
-
-    private mutating func warn(_ problem: String) {
-        builder.warnings.append(GraphFileError(problem))
-    }
 
     /// Warns about each title that it is ignored. There is no warning for a caption such as
     /// `Adjacency list:`, nor for `5 4` if `graph` has 5 nodes and 4 links.

@@ -194,8 +194,8 @@ struct StackedTables {
     ///
     /// 1. They can be nodes, and cannot be links (`a,0,0`): they are nodes.
     /// 2. They can be both, and list all linked names (`a,x`, `b,y`, `c,z`): they are nodes.
-    /// 3. They can be links (`c,d`): they are added to the links, with a warning.
-    /// 4. Otherwise (`Date,2024`), they are ignored, with a warning.
+    /// 3. They can be links (`c,d`): they are added to the links, with a doubt.
+    /// 4. Otherwise (`Date,2024`), they are ignored, with a doubt if there are several.
     private mutating func guessKindOfRows(
         _ rows: [TableRow], columns: EdgeListColumns, linkedNames: Set<String>
     ) {
@@ -222,16 +222,16 @@ struct StackedTables {
             // The links' header stays first.
             linkRows.insert(contentsOf: rows, at: 1)
             warnings.append(
-                GraphFileError(
-                    "the rows above this header are read as links: move it to the top, or put one "
+                .doubt(
+                    "the rows above this header seem to be links: move it to the top, or put one "
                         + "such as 'id,x,y' above nodes", line: linkRows[0].line))
         } else if rows.count == 1 {
             warnings.append(.ignoredTitle(rows[0]))
         } else {
             warnings.append(
-                GraphFileError(
-                    "\(rows.count) rows from this line on are ignored: put links below their "
-                        + "header, and nodes below one such as 'id,x,y'", line: rows[0].line))
+                .doubt(
+                    "\(rows.count) rows from this line on belong to no table: put links below "
+                        + "their header, and nodes below one such as 'id,x,y'", line: rows[0].line))
         }
     }
 

@@ -7,7 +7,7 @@ import Text
 /// They do not apply if the user names the format.
 ///
 /// A check *throws* a `GraphFileError` if the text is almost surely not the graph that was read. If
-/// it may well be, the check *returns* the error instead, as a warning.
+/// it may well be, the check *returns* a doubt instead.
 struct StrayTextDetector {
     private static let openingBrackets = Array("([{".utf8)
     private static let closingBrackets = Array(")]}".utf8)
@@ -112,7 +112,7 @@ struct StrayTextDetector {
     ///     0  5  7                  "1" 2 3
     ///     1  7  9                  "2" 3 1
     ///
-    /// Other rows that count from 0 or 1 only get a warning, because the column without a heading
+    /// Other rows that count from 0 or 1 are only a doubt, because the column without a heading
     /// may be the last one, with weights.
     private func checkHasNoRowNumbers(_ rows: [TableRow]) throws(GraphFileError) -> GraphFileError?
     {
@@ -148,9 +148,7 @@ struct StrayTextDetector {
 
         let countsFromOne = numbers.elementsEqual(1...numbers.count)
         guard countsFromZero || countsFromOne else { return nil }
-        return GraphFileError(
-            "the first column is read as nodes: delete it if it only numbers the rows",
-            line: rows[1].line)
+        return .doubt("delete the first column if it only numbers the rows", line: rows[1].line)
     }
 
     /// Returns true if the header and the row's number are in quotes, but a number after it is not.
@@ -183,7 +181,7 @@ struct StrayTextDetector {
     }
 
     /// Throws if a name is the time of a log's entry, as in `2026/12/31 14:00:00 0 1`. Returns a
-    /// warning if it only looks like one, as a part of a hardware address can.
+    /// doubt if it may be one. In `hub 10:52:15`, it is a part of a hardware address.
     private func checkTimes(in names: [String]) throws(GraphFileError) -> GraphFileError? {
         // 14:00:00, [14:00:00] or 2026-12-31T14:00:00, but not 00:11:22:33:44:55.
         let time = /(?:^|[\s\[(=]|\dT)\d\d:\d\d:\d\d(?![\d:])/
@@ -203,8 +201,11 @@ struct StrayTextDetector {
             let cause = "\(name.quotedExcerpt) has a time, as in a log, so it is no node"
             throw Self.refusal(cause, line: line.number)
         }
-        return GraphFileError(
-            "\(name.quotedExcerpt) is read as a node: delete the times if they come from a log",
+
+        let endsLink = line.text.split(separator: " ").count <= 2 && !line.text.hasPrefix(name)
+        if endsLink { return nil }
+        return .doubt(
+            "\(name.quotedExcerpt) looks like a time: delete the times if they come from a log",
             line: line.number)
     }
 
@@ -256,7 +257,7 @@ struct StrayTextDetector {
 
     // The examples show a line as its fields: `a b; b c` is split into ["a b", "b c"].
 
-    /// Checks an edge list with at most two nodes. Returns a warning unless each of `rows` is
+    /// Checks an edge list with at most two nodes. Returns a doubt unless each of `rows` is
     /// plainly one link, such as `a b 5 ms`. Throws if the two names are pieces of a list. In a
     /// longer list, recurring names can confirm the reading. Here nothing does, so every part of
     /// the line must be understood.
@@ -286,8 +287,8 @@ struct StrayTextDetector {
                 mayBeList || mayBeLinks(fields[0], fields[1])
                 || hasMoreThanAttributes(row, in: fields)
             guard isDoubtful else { continue }
-            return GraphFileError(
-                "this is read as one link, between \(fields[0].quotedExcerpt) and "
+            return .doubt(
+                "this would be one link, between \(fields[0].quotedExcerpt) and "
                     + "\(fields[1].quotedExcerpt): for more, write one link per line, as in 'a b'",
                 line: row.line)
         }
@@ -302,7 +303,7 @@ struct StrayTextDetector {
         if names.allSatisfy({ $0.contains("->") }) { return true }
 
         // A word beside a nested list: ["graph", "[[0,1],[1,2]]"]. If both names are nested lists,
-        // this rule does not apply, and the caller only warns.
+        // this rule does not apply, and the caller only has a doubt.
         let nestedListCount = names.count { name in
             let beginsWithBracket = openBracketCount(in: String(name.prefix(1))) > 0
             return beginsWithBracket && hasNestedBrackets(name)
@@ -365,9 +366,11 @@ struct StrayTextDetector {
         // A column with nested brackets may hold a graph too.
         if textColumns.contains(where: hasNestedBrackets) { return true }
 
+        // A list of links has no plain number after its second link.
+        let hasWeight = plainColumns.first.flatMap { Double($0) } != nil
         let nodeWords = fields.prefix(2).flatMap(words)
         let hasFurtherLink = textColumns.contains { mayBeFurtherLink($0, nodeWords: nodeWords) }
-        if hasFurtherLink { return true }
+        if hasFurtherLink && !hasWeight { return true }
 
         // Several more words suggest a sentence: `Graph with 4 nodes and 4 edges`.
         let isSplitAtSpaces = row.separator == nil
