@@ -84,8 +84,8 @@ import Testing
         #expect("\(map)".hasPrefix("a n0-n8\nb n9-n16\nc n17-n24\n"))
         options = try ScenarioOptions.parse(["--node-count", "2"])
         try options.useLatencyMap("ms,a,b,c\na,1,4,5\nb,4,2,6\nc,5,6,3", called: "t")
-        let small = try #require(try options.scenario().network.latencyMap)
-        #expect("\(small)" == "a n0\nb n1\na a 1\na b 4\nb a 4\nb b 2")
+        let error = #expect(throws: ValidationError.self) { try options.scenario() }
+        #expect(error?.message.contains("has 3 groups, but the cluster only 2 nodes") == true)
     }
 
     /// Tables as they are published, in which a slash ends a line.
@@ -122,7 +122,8 @@ import Testing
         ("from,to,ms/a,b,40/b,c,25/a,d,10/d,c,20", 30, 30),
     ])
     func aGapTakesTheFastestPathWithOneWarning(lines: String, there: Int, back: Int) throws {
-        var options = try ScenarioOptions.parse(["--node-count", "3"])
+        let groupCount = lines.contains("d,") ? 4 : 3
+        var options = try ScenarioOptions.parse(["--node-count", "\(groupCount)"])
         try options.useLatencyMap(lines.replacing("/", with: "\n"), called: "t.csv")
         let scenario = try options.scenario()
         let map = try #require(scenario.network.latencyMap)

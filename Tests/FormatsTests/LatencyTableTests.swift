@@ -115,14 +115,15 @@ import Testing
     @Test(arguments: [
         ",fra,iad\nunit,s,s\nfra,0,1.5\niad,1.5,0", ",fra,iad\nunit,ms,s\nfra,0,1.5\niad,1500,0",
         ",fra,iad\nunit,s\nfra,0,1.5\niad,1.5,0", "from,to,rtt\n,,s\nfra,iad,1.5",
-        ",fra,iad\nSource,us\nfra,0,1500\niad,1500,0",
+        "ms,fra,iad\nSource,us\nfra,0,1500\niad,1500,0",
         "from,to,rtt_ms,jitter\n,,ms,ms\nfra,iad,1500,3",
     ])
     func onlyARowOfUnitsBelowTheHeaderScalesTheLatencies(text: String) throws {
         let map = try Self.map(text)
         #expect(map.groups == ["fra", "iad"])
-        #expect(map.meanMilliseconds(from: NodeID(0), to: NodeID(24)) == 1_500)
-        #expect(map.meanMilliseconds(from: NodeID(24), to: NodeID(0)) == 1_500)
+        let oneWay = text.contains("rtt") ? 750 : 1_500
+        #expect(map.meanMilliseconds(from: NodeID(0), to: NodeID(24)) == oneWay)
+        #expect(map.meanMilliseconds(from: NodeID(24), to: NodeID(0)) == oneWay)
     }
 
     @Test(arguments: [

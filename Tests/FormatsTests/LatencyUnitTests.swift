@@ -3,37 +3,42 @@ import Testing
 
 @testable import Formats
 
-/// A unit in a latency map or a graph file is applied or gets a warning, and a code is no unit.
+/// A unit in a latency map or a graph file is applied or refused, and a code is no unit.
 @Suite struct LatencyUnitTests {
     private static let matrix = "\na,0,2,3\nb,2,0,4\nc,3,4,0"
     private static let pairs = "\na,b,2\nb,c,3\na,c,4"
 
-    /// The longest latency in milliseconds, and whether a warning says that a unit is not applied.
-    struct Reading: Equatable {
-        let longest: Int
-        var warns = false
+    enum Reading: Equatable {
+        case longest(milliseconds: Int)
+        /// An error names a word that leaves the unit in doubt.
+        case refused
 
-        static let seconds = Reading(longest: 4_000)
-        static let milliseconds = Reading(longest: 4)
-        static let warning = Reading(longest: 4, warns: true)
+        static let seconds = Reading.longest(milliseconds: 4_000)
+        static let milliseconds = Reading.longest(milliseconds: 4)
     }
 
     private static func readMap(_ text: String) throws -> Reading {
-        let map = try LatencyMapParser.parseMap(from: text, fileName: "t")
-        #expect(map.groups == ["a", "b", "c"])
-        #expect(map.warnings.allSatisfy { $0.contains("is not applied") }, "\(map.warnings)")
-        return Reading(longest: map.meanMilliseconds.upperBound, warns: !map.warnings.isEmpty)
+        do {
+            let map = try LatencyMapParser.parseMap(from: text, fileName: "t")
+            #expect(map.groups == ["a", "b", "c"] && map.warnings.isEmpty)
+            let given = try #require(LatencyMap(description: "\(map.divided(among: 3))", name: "t"))
+            return .longest(milliseconds: given.meanMilliseconds.upperBound)
+        } catch  where "\(error)".contains(/' (suggests that|contradicts)/) {
+            return .refused
+        }
     }
 
     private static func readGraph(_ text: String, column name: String) throws -> Reading {
         let (graph, metadata) = try TopologyGraph.read(text, called: "t")
         #expect(graph.names == ["a", "b", "c"])
         let column = try #require(metadata.linkAttributes.first { $0.name == name })
+        guard column.unitProblem == nil else { return .refused }
+
         let scale = LinkLatencyReader.scale(of: column) ?? LatencyUnit.defaultScale
         let latencies = column.values.compactMap {
             LinkLatencyReader.number(in: $0.text[...], scale: scale)?.milliseconds
         }
-        return Reading(longest: latencies.max() ?? 0, warns: column.unitWarning != nil)
+        return .longest(milliseconds: latencies.max() ?? 0)
     }
 
     static let titles: [(String, Reading)] = [
@@ -41,10 +46,10 @@ import Testing
         ("Latency (s)", .seconds), ("Seconds", .seconds), ("Unit,s", .seconds),
         ("Round-trip times in seconds", .seconds), ("Latency in ms", .milliseconds),
         ("Latency of US sites", .milliseconds), ("The second run", .milliseconds),
-        ("Backbone in us", .warning),
-        ("Latency in NS", .warning), ("Latency in us-east", .warning),
-        ("Latency in minutes", .warning), ("Averaged over ten seconds", .warning),
-        ("# latency in seconds", .warning), ("# measured for 60 seconds", .milliseconds),
+        ("Backbone in us", .refused),
+        ("Latency in NS", .refused), ("Latency in us-east", .refused),
+        ("Latency in minutes", .refused), ("Averaged over ten seconds", .refused),
+        ("# latency in seconds", .seconds), ("# measured for 60 seconds", .milliseconds),
     ]
 
     @Test(arguments: titles)
@@ -64,8 +69,8 @@ import Testing
     ])
     func aTitleWithAnotherSubjectIsNotAppliedToLinks(title: String) throws {
         let pairs = title + "\nfrom,to,latency" + Self.pairs
-        #expect(try Self.readMap(pairs) == .warning)
-        #expect(try Self.readGraph(pairs, column: "latency") == .warning)
+        #expect(try Self.readMap(pairs) == .refused)
+        #expect(try Self.readGraph(pairs, column: "latency") == .refused)
     }
 
     @Test func theTitleOfAMatrixOfLatenciesIsItsHeading() throws {
@@ -73,23 +78,36 @@ import Testing
         #expect(try Self.readMap("site,a,b,c\nmean,s,s,s" + Self.matrix) == .seconds)
     }
 
-    @Test(arguments: [("Lag(s)", "2", 2_000), ("LATENCY (US)", "2000", 2)])
-    func aUnitThatMayBeAPluralOrACodeIsAppliedWithAWarning(
-        title: String, cell: String, milliseconds: Int
-    ) throws {
-        let text = "\(title)\n,a,b\na,0,\(cell)\nb,\(cell),0"
-        let map = try LatencyMapParser.parseMap(from: text, fileName: "t")
-        #expect(map.meanMilliseconds.upperBound == milliseconds)
-        #expect(map.warnings.map { $0.contains("is taken for the unit") } == [true])
+    @Test(arguments: ["Lag(s)", "LATENCY (US)"])
+    func aUnitThatMayBeAPluralOrACodeIsRefused(title: String) throws {
+        #expect(try Self.readMap("\(title)\n,a,b,c" + Self.matrix) == .refused)
+        #expect(try Self.readMap("\(title)\nms,a,b,c" + Self.matrix) == .milliseconds)
+    }
+
+    @Test(arguments: ["latency_h", "delay (min)", "hours", "latency_m", "distance", "Length"])
+    func aHeadingThatSuggestsOtherNumbersIsRefused(heading: String) throws {
+        let pairs = "from,to," + heading + Self.pairs
+        #expect(try Self.readMap(pairs) == .refused)
+        #expect(try Self.readGraph(pairs, column: heading) == .refused)
+    }
+
+    @Test func aUnitInTheHeadingSettlesADoubtButNotAContradiction() throws {
+        for (comment, expected) in [
+            ("# probe interval in seconds", Reading.milliseconds), ("# in seconds", .refused),
+        ] {
+            let pairs = comment + "\nfrom,to,latency_ms" + Self.pairs
+            #expect(try Self.readMap(pairs) == expected)
+            #expect(try Self.readGraph(pairs, column: "latency_ms") == expected)
+        }
     }
 
     static let rowsBelowHeader: [(String, Reading)] = [
         ("country,US,US,US", .milliseconds), ("state,MS,NS,MS", .milliseconds),
         ("size,S,S,S", .milliseconds), ("country,US,DE,US", .milliseconds),
-        ("country,us,us,us", .warning), (",US,US,US", .warning), ("unit,s,s", .seconds),
+        ("country,us,us,us", .refused), (",US,US,US", .refused), ("unit,s,s", .seconds),
         ("unit,s,,s", .seconds), ("Unit:,S,S,S", .seconds), (",s,s,s", .seconds),
-        ("latency,s,s,s", .seconds), ("mean,(s),(s),(s)", .seconds), ("unit,s,ms", .warning),
-        (",us,,", .warning), ("unit,min,min,min", .warning), ("unit,Sekunden", .warning),
+        ("latency,s,s,s", .seconds), ("mean,(s),(s),(s)", .seconds), ("unit,s,ms", .refused),
+        (",us,,", .refused), ("unit,min,min,min", .refused), ("unit,Sekunden", .refused),
     ]
 
     @Test(arguments: rowsBelowHeader)
@@ -103,9 +121,9 @@ import Testing
         ("from,to,latency\n,,s", .seconds), ("from,to,latency\nunit,,s", .seconds),
         ("from,to,latency\nunit,s,s", .seconds), ("from,to,latency\nname,name,s", .seconds),
         ("from,to,latency\n-,-,[s]", .seconds), ("left,right,latency\n,,s", .seconds),
-        ("from,to,latency\n,,US", .warning), ("from,to,latency\n,,min", .warning),
-        ("from,to,latency\nunit,,Sekunden", .warning),
-        ("Latency in ms\nfrom,to,latency\n,,s", Reading(longest: 4_000, warns: true)),
+        ("from,to,latency\n,,US", .refused), ("from,to,latency\n,,min", .refused),
+        ("from,to,latency\nunit,,Sekunden", .refused),
+        ("Latency in ms\nfrom,to,latency\n,,s", .refused),
     ]
 
     @Test(arguments: headsOfPairs)
@@ -137,46 +155,53 @@ import Testing
         ("seconds", "s", "s"), ("us", "us", "us"), ("km", nil, "km"), ("miles", nil, "miles"),
         ("minutes", nil, nil),
     ])
-    func theAdviceOnAnIgnoredUnitFitsTheFile(unit: String, inMap: String?, inList: String?) throws {
-        let comment = "# latency in \(unit)\n"
-        func mapWarning(_ rows: String) throws -> String? {
-            try LatencyMapParser.parseMap(from: comment + rows, fileName: "t").warnings.first
+    func theAdviceOnADoubtfulUnitFitsTheFile(unit: String, inMap: String?, inList: String?) throws {
+        let comment = "# backbone in \(unit)\n"
+        func mapError(_ rows: String) throws -> String? {
+            do {
+                _ = try LatencyMapParser.parseMap(from: comment + rows, fileName: "t")
+                return nil
+            } catch {
+                return "\(error)"
+            }
         }
-        func graphWarning(_ rows: String) throws -> String? {
+        func graphError(_ rows: String) throws -> String? {
             let (_, metadata) = try TopologyGraph.read(comment + rows, called: "t")
-            return try #require(metadata.linkAttributes.first).unitWarning
+            return try #require(metadata.linkAttributes.first).unitProblem
         }
         func advice(_ suffix: String?) -> String {
-            suffix.map { "as in '2\($0)'" } ?? "convert the numbers to milliseconds"
+            suffix.map { "as in '2\($0)'" } ?? "convert them to milliseconds"
         }
 
         let pairs = "from,to,latency" + Self.pairs
-        #expect(try mapWarning(pairs)?.hasSuffix(advice(inMap)) == true)
-        #expect(try graphWarning(pairs)?.hasSuffix(advice(inList)) == true)
-        #expect(try graphWarning(",a,b,c" + Self.matrix)?.hasSuffix(advice(nil)) == true)
+        #expect(try mapError(pairs)?.contains(advice(inMap)) == true)
+        #expect(try graphError(pairs)?.contains(advice(inList)) == true)
+        #expect(try graphError(",a,b,c" + Self.matrix)?.contains(advice(nil)) == true)
 
         func followed(_ suffix: String) -> String {
             "from,to,latency\na,b,700\(suffix)\nb,c,800\(suffix)\na,c,900\(suffix)"
         }
-        if let inMap { #expect(try mapWarning(followed(inMap)) == nil) }
-        if let inList { #expect(try graphWarning(followed(inList)) == nil) }
+        if let inMap { #expect(try mapError(followed(inMap)) == nil) }
+        if let inList { #expect(try graphError(followed(inList)) == nil) }
     }
 
     static let otherMaps: [(String, Reading)] = [
         ("Latency in s\nx a b c\na 0 2 3\nb 2 0 4\nc 3 4 0", .seconds),
+        ("# in seconds\na b 2\nb c 3\na c 4", .seconds),
+        ("a b 2 # seconds\nb c 3\na c 4", .refused),
         ("from to latency (s)\na b 2\nb c 3\na c 4", .seconds),
         ("Latency of US sites\na b 2\nb c 3\na c 4", .milliseconds),
         ("from,to,latency\ncountry,US,US\(pairs)", .milliseconds),
-        ("from,to,latency\nunit,s\(pairs)", .seconds), ("from,to,ms\n,,s\(pairs)", .warning),
-        (",a,b,c\(matrix)\nAll in seconds", .warning),
-        ("from,to,latency\(pairs)\nAll in seconds", .warning),
+        ("from,to,latency\nunit,s\(pairs)", .seconds), ("from,to,ms\n,,s\(pairs)", .refused),
+        (",a,b,c\(matrix)\nAll in seconds", .refused),
+        ("from,to,latency\(pairs)\nAll in seconds", .refused),
         ("from,to,latency,country\na,b,2,US\nb,c,3,DE\na,c,4,US", .milliseconds),
-        ("from,to,latency,size\na,b,2,s\nb,c,3,l\na,c,4,s", .warning),
-        ("a,b,2,S\nb,c,3,S\na,c,4,S", .seconds), ("a,b,2,US\nb,c,3,US\na,c,4,US", .warning),
-        ("a,b,2,min\nb,c,3,min\na,c,4,min", .warning),
-        ("site,unit,a,b,c\na,s,0,2,3\nb,s,2,0,4\nc,s,3,4,0", .warning),
-        (#"{"meta":{"unit":"s"},"data":{"a":{"b":2,"c":4},"b":{"c":3}}}"#, .warning),
-        (#"{"rtt_us":{"a":{"b":2,"c":4},"b":{"c":3}}}"#, .warning),
+        ("from,to,latency,size\na,b,2,s\nb,c,3,l\na,c,4,s", .refused),
+        ("a,b,2,S\nb,c,3,S\na,c,4,S", .seconds), ("a,b,2,US\nb,c,3,US\na,c,4,US", .refused),
+        ("a,b,2,min\nb,c,3,min\na,c,4,min", .refused),
+        ("site,unit,a,b,c\na,s,0,2,3\nb,s,2,0,4\nc,s,3,4,0", .refused),
+        (#"{"meta":{"unit":"s"},"data":{"a":{"b":2,"c":4},"b":{"c":3}}}"#, .refused),
+        (#"{"rtt_us":{"a":{"b":2,"c":4},"b":{"c":3}}}"#, .refused),
     ]
 
     @Test(arguments: otherMaps)
@@ -190,17 +215,17 @@ import Testing
         ("left,right,d,loss\n,,s,%\na,b,2,1\nb,c,4,1", .seconds),
         ("d,source,target\ns,,\n2,a,b\n4,b,c", .seconds),
         ("source,target,d,timeout\n,,ms,s\na,b,2,1\nb,c,4,1", .milliseconds),
-        ("Times in seconds\nsource,target,d,timeout\na,b,2,1\nb,c,4,1", .warning),
-        ("source,target,d,loss,unit\na,b,2,1,s\nb,c,4,1,s", .warning),
-        ("graph { a -- b -- c [d=4, unit=s] }", .warning),
-        ("graph {\n  // latency in seconds\n  a -- b -- c [d=4] }", .warning),
-        ("graph { label=\"latency in seconds\"; a -- b -- c [d=4] }", .warning),
+        ("Times in seconds\nsource,target,d,timeout\na,b,2,1\nb,c,4,1", .refused),
+        ("source,target,d,loss,unit\na,b,2,1,s\nb,c,4,1,s", .refused),
+        ("graph { a -- b -- c [d=4, unit=s] }", .refused),
+        ("graph {\n  // latency in seconds\n  a -- b -- c [d=4] }", .seconds),
+        ("graph { label=\"latency in seconds\"; a -- b -- c [d=4] }", .refused),
         (
             """
             graph [ comment "latency in s"
               node [ id "a" ] node [ id "b" ] node [ id "c" ]
               edge [ source "a" target "b" d 2 ] edge [ source "b" target "c" d 4 ] ]
-            """, .warning
+            """, .refused
         ),
         (
             """
@@ -208,7 +233,7 @@ import Testing
              "nodes": [{"id": "a"}, {"id": "b"}, {"id": "c"}],
              "links": [{"source": "a", "target": "b", "d": 2},
                        {"source": "b", "target": "c", "d": 4}]}
-            """, .warning
+            """, .refused
         ),
         (
             """
@@ -218,7 +243,7 @@ import Testing
                 <edge source="a" target="b"><data key="d">2</data></edge>
                 <edge source="b" target="c"><data key="d">4</data></edge>
               </graph></graphml>
-            """, .warning
+            """, .refused
         ),
     ]
 
@@ -234,8 +259,8 @@ import Testing
     }
 
     @Test(arguments: [("a b 0.2", true), ("a b 0", false), ("a b 0.6", false)])
-    func aMapWhoseLatenciesAllRoundToZeroGetsAWarning(text: String, warns: Bool) throws {
-        let map = try LatencyMapParser.parseMap(from: text, fileName: "t")
-        #expect(map.warnings.contains { $0.contains("rounds to 0 ms") } == warns)
+    func aMapWhoseLatenciesAllRoundToZeroIsRefused(text: String, isRefused: Bool) {
+        let map = try? LatencyMapParser.parseMap(from: text, fileName: "t")
+        #expect((map == nil) == isRefused)
     }
 }

@@ -38,7 +38,7 @@ import Testing
         Run(
             options: "--gossip-mode push-pull-digest --gossip-clock synchronous "
                 + "--gossip-interval 1s --dissemination infect-and-die --batch-interval 20ms"),
-        Run(options: "--latency-map three.map --topology tree4"),
+        Run(options: "--latency-map three.map --topology tree4 --network maelstrom"),
         Run(
             options: "--fault 'cut n3|* at 1s for 2s' --fault 'loss 0.4 n0-n4>* at 2s' "
                 + "--fault 'duplicate 0.5 *|* at 1s until 3s' --fault 'clog 300ms n7|n8 at 1s' "

@@ -37,4 +37,8 @@ def upgraded(line):
             words[index] = f"version=0.15.0 {words[index]}"
     elif any("default-node" in word for word in words):
         words.append("--no-hand-off")
+
+    has_latencies = "--latency-map" in words or "--link-latency" in words
+    if has_latencies and "--network" not in words and "--do" not in words:
+        words += ["--network", "maelstrom"]
     return words

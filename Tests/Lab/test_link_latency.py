@@ -27,11 +27,26 @@ def test_a_flood_takes_the_latencies_of_a_column(folder):
     assert "tyo, in 2 hops of 230 ms in all" in text
 
 
-def test_a_run_that_ignores_the_column_names_the_option(folder):
+def test_a_column_of_latencies_needs_no_option(folder):
     (folder / "net.csv").write_text(CITIES)
+    assert last_arrival("--topology", "net.csv") == 230
+    assert last_arrival("--topology", "net.csv", "--latency", "10") == 20
+
+
+def test_a_run_that_ignores_weights_names_the_option(folder):
+    (folder / "net.csv").write_text(CITIES.replace("latency_ms", "weight"))
     ended = run("run", "--topology", "net.csv", *ONE_VALUE)
     assert ended.returncode == 0
-    assert "'--link-latency latency_ms' uses them" in ended.stderr
+    assert "'--link-latency weight' uses them" in ended.stderr
+
+
+@pytest.mark.parametrize("option", ["--topology", "--latency-map"])
+def test_a_sweep_keeps_what_the_headings_of_a_pipe_said(option):
+    text = CITIES.replace("latency_ms", "rtt_ms")
+    words = ["--time-limit", "1", "--runs", "1"]
+    line = json.loads(run("sweep", option, "-", *words, "--format", "ndjson", input=text).stdout)
+    again = json.loads(run("sweep", *line["sweep"]["arguments"], "--format", "ndjson").stdout)
+    assert again["digest"] == line["digest"]
 
 
 @pytest.mark.parametrize(
@@ -41,6 +56,7 @@ def test_a_run_that_ignores_the_column_names_the_option(folder):
         ("from;to;Delay (s)\na;b;0,25\n", ["delay (s)"], 250),
         ("source,target,length_km\na,b,1000\n", ["length_km"], 5),
         ("source,target,rtt\na,b,30\n", ["rtt", "--round-trip"], 15),
+        ("source,target,rtt\na,b,30\n", ["rtt"], 15),
         ("source,target,ms\na,b,30\na,b,20\n", ["ms"], 20),
         ('source,target,ms\na,b,"1,200"\na,b,"1,300.5"\n', ["ms"], 1200),
         ('source,target,km\na,b,"5,600"\na,b,7000.5\n', ["km"], 28),
@@ -135,6 +151,8 @@ def test_stored_runs_need_no_file(folder, command):
         ("from;to;km\na;b;5.570\na;c;344\n", "km", "has '5.570' in 'km', which may be"),
         ("source,target,km\na,b,5,570\na,c,344\n", "km", "has '5, 570'"),
         ("a b 2 min\n", "3", "has '2 min'"),
+        ("source,target,latency_h\na,b,1\n", "latency_h", "'h' suggests"),
+        ("source,target,distance\na,b,400\n", "distance", "end the heading in '_km'"),
     ],
 )
 def test_a_missing_or_wrong_latency_is_refused(folder, text, column, advice):
@@ -147,8 +165,7 @@ def test_a_row_of_units_scales_the_column(folder):
     assert "200 to 300 ms" in output("topology", "net.csv", "--link-latency", "latency")
 
 
-def test_a_unit_that_is_not_applied_gets_a_warning_once_the_column_is_used(folder):
-    (folder / "net.csv").write_text("# in seconds\nsource,target,latency\na,b,2\n")
-    assert "not applied" not in run("topology", "net.csv").stderr
-    ended = run("topology", "net.csv", "--link-latency", "latency")
-    assert "net.csv:1: 'seconds' is not applied" in ended.stderr
+def test_a_doubtful_unit_is_refused_once_the_column_is_used(folder):
+    (folder / "net.csv").write_text("# probes in seconds\nsource,target,latency\na,b,2\n")
+    assert run("topology", "net.csv").returncode == 0
+    refusal("run", "--topology", "net.csv", says=["net.csv:1: 'seconds' suggests"])

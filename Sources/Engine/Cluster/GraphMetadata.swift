@@ -12,8 +12,8 @@ package struct GraphMetadata: Sendable {
         package var values: [LinkValue] = []
         /// The unit that the file names for the column, as in a title; nil if there is none.
         package var unit: String?
-        /// A warning for a run that uses the column, if the file names a unit that is not applied.
-        package var unitWarning: String?
+        /// The error for a run that uses the column, if the file leaves its unit in doubt.
+        package var unitProblem: String?
 
         package init(name: String) { self.name = name }
     }
@@ -41,6 +41,8 @@ package struct GraphMetadata: Sendable {
     package var isFormatGiven = false
     package var warnings: [String] = []
     package var linkAttributes: [LinkAttribute] = []
+    /// The evidence in the titles and comments, for all columns.
+    package var roundTripEvidence = RoundTripEvidence.absent
     /// True if semicolons separate the cells of the file's table. This suggests that its numbers
     /// are written with a decimal comma, as in `1,5`.
     package var hasSemicolons = false

@@ -14,6 +14,8 @@ public struct LatencyMap: Hashable, Sendable {
     package var isRoundTrip = false
     /// The warnings about the file from which the map was read. `==` ignores them.
     package var warnings: [String] = []
+    /// The evidence in that file; nil if the map was not read from a user's file. `==` ignores it.
+    package var roundTripEvidence: RoundTripEvidence?
 
     /// Creates a map in which node i is in `groups[groupOfNode[i]]`, and `means[a][b]` is the mean
     /// latency from group a to group b in milliseconds, 0 or more.
@@ -41,6 +43,7 @@ public struct LatencyMap: Hashable, Sendable {
             groupOfNode: NamedGroups.evenSplit(keptCount, among: nodeCount), means: keptTimes)
         map.isRoundTrip = isRoundTrip
         map.warnings = warnings
+        map.roundTripEvidence = roundTripEvidence
         return map
     }
 

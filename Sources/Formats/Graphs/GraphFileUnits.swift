@@ -25,16 +25,16 @@ struct GraphFileUnits {
         mentionsByColumn[name, default: []].append(mention)
     }
 
-    /// Sets the `unit` and the `unitWarning` of the `columns` of the file called `file`.
+    /// Sets the `unit` and the `unitProblem` of the `columns` of the file called `file`.
     func apply(to columns: inout [GraphMetadata.LinkAttribute], file: String) {
         for index in columns.indices {
             let name = columns[index].name
             let endsInUnit = LatencyUnit.microseconds(perUnitInHeading: name) != nil
 
             var mentions = mentionsByColumn[name] ?? []
-            if !endsInUnit, let heading = UnitMention(text: name, line: 0) {
-                mentions.insert(heading, at: 0)
-            }
+            let inHeading =
+                UnitMention(text: name, line: 0) ?? UnitMention(unusableHeading: name, line: 0)
+            if !endsInUnit, let inHeading { mentions.insert(inHeading, at: 0) }
             let hasOwnUnit = endsInUnit || mentions.unitName != nil
             if columns.count == 1 {
                 mentions += fileMentions
@@ -43,10 +43,9 @@ struct GraphFileUnits {
             }
 
             columns[index].unit = mentions.unitName.map(String.init)
-            let scale = LinkLatencyReader.scale(of: columns[index]) ?? LatencyUnit.defaultScale
-            columns[index].unitWarning = mentions.warning(
-                about: columns[index].values.lazy.map { $0.text[...] }, defaultScale: scale,
-                file: file,
+            columns[index].unitProblem = mentions.problem(
+                with: columns[index].values.lazy.map { $0.text[...] },
+                namedScale: LinkLatencyReader.scale(of: columns[index]), file: file,
                 mayEndNumber: { mayNumbersEndInUnits && LatencyUnit.microseconds(per: $0) != nil })
         }
     }

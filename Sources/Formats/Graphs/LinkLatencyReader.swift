@@ -53,19 +53,31 @@ struct LinkLatencyReader {
     func latencies(_ name: String) throws -> LinkLatencies {
         let basis: LinkLatencies.Basis
         let latencies: [TimeSpan]
+        var isRoundTrip = false
         if name == Self.distance && !metadata.locations.isEmpty {
             let places = placesOfNodes()
             basis = .places(places)
             latencies = latenciesOfLinks(between: places)
         } else {
             guard let column = column(named: name) else { throw missingSourceError(name) }
+            try checkUnit(of: column)
+            isRoundTrip = metadata.roundTripEvidence.forColumn(column.name) == .certain
             let arcs = try arcs(in: column)
             basis = .arcs(arcs)
             latencies = arcs.joined().map(\.latency)
         }
 
         let range = (latencies.min() ?? .zero)...(latencies.max() ?? .zero)
-        return LinkLatencies(name: name, file: file, basis: basis, range: range)
+        var result = LinkLatencies(name: name, file: file, basis: basis, range: range)
+        result.isRoundTrip = isRoundTrip
+        return result
+    }
+
+    private func checkUnit(of column: GraphMetadata.LinkAttribute) throws {
+        guard let problem = column.unitProblem else { return }
+        let isLength = LatencyUnit.wordForLength(inHeading: column.name) != nil
+        let forLengths = isLength ? "; for kilometres of fibre, end the heading in '_km'" : ""
+        throw ValidationError("\(problem)\(forLengths).")
     }
 
     /// Returns an error such as

@@ -50,8 +50,12 @@ extension TopologyGraph {
 
         var metadata = builder.metadata
         if !metadata.linkAttributes.isEmpty {
+            let file = name ?? "graph"
             for remark in UnitMention.remarks(in: bytes) { builder.units.add(remark) }
-            builder.units.apply(to: &metadata.linkAttributes, file: name ?? "graph")
+            builder.units.apply(to: &metadata.linkAttributes, file: file)
+            metadata.roundTripEvidence = RoundTripEvidence(
+                in: bytes, file: file,
+                ignoring: builder.nodeNames + metadata.linkAttributes.map(\.name))
         }
         metadata.hasSemicolons = builder.hasSemicolons
         metadata.format = format.rawValue

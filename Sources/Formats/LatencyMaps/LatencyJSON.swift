@@ -94,7 +94,7 @@ enum LatencyJSON {
                 rows.append([
                     Cell(heading: "from", text: sender.key),
                     Cell(heading: "to", text: receiver.key),
-                    Cell(heading: "ms", text: latency),
+                    Cell(heading: "latency", text: latency),
                 ])
             }
         }

@@ -88,16 +88,20 @@ struct LatencyMapParser {
     /// Parses the contents of a file. The map has no nodes if the groups share the cluster's nodes
     /// evenly.
     static func parseMap(from text: String, fileName: String) throws -> LatencyMap {
+        var parser: LatencyMapParser
+        let map: LatencyMap
         do {
-            var parser = try LatencyMapParser(text)
+            parser = try LatencyMapParser(text)
             try parser.readLines()
-            return try parser.makeMap(fileName: fileName)
+            map = try parser.makeMap(fileName: fileName)
         } catch let failure as LatencyMapError {
             let line = failure.line > 0 ? ":\(failure.line)" : ""
             throw ValidationError("\(fileName)\(line): \(failure.problem)")
         } catch {
             throw ValidationError("\(fileName): \(error)")
         }
+        try parser.unitCheck.check(map)
+        return map
     }
 
     // MARK: Lines
@@ -239,16 +243,17 @@ struct LatencyMapParser {
     /// Records a word such as `80` or `0.08s` as the latency in `direction`.
     private mutating func readLatency(_ word: Substring, for direction: Direction, line: Int) throws
     {
+        let latency = unitCheck.addingUnitOfComment(to: word)
         let number: LatencyNumber
         do {
-            number = try LatencyNumber(word)
+            number = try LatencyNumber(latency)
         } catch {
             throw LatencyMapError(
                 "'\(spelling(of: word, line: line))' is not a latency: \(error)", line: line)
         }
 
         notation.observe(number)
-        unitCheck.observe(word)
+        unitCheck.observe(latency)
         if number.isAmbiguous {
             ambiguousLatencies.append(
                 AmbiguousLatency(direction: direction, word: word, number: number))
@@ -297,8 +302,9 @@ struct LatencyMapParser {
         tableLines.append(line)
     }
 
-    private mutating func readTable() throws {
-        guard !tableLines.isEmpty else { return }
+    /// Returns the table's headings; none if there is no table.
+    private mutating func readTable() throws -> LatencyTable.Header {
+        guard !tableLines.isEmpty else { return LatencyTable.Header() }
 
         let table = try LatencyTable(tableLines)
         unitCheck.add(table.unitMentions)
@@ -309,12 +315,13 @@ struct LatencyMapParser {
         if groups.isEmpty {
             for name in table.groups { try addGroup(name) }
         }
+        return table.header
     }
 
     // MARK: Result
 
     private mutating func makeMap(fileName: String) throws -> LatencyMap {
-        try readTable()
+        let header = try readTable()
         try resolveAmbiguousLatencies()
 
         if groups.isEmpty { try addGroupsOfLatencies() }
@@ -329,8 +336,12 @@ struct LatencyMapParser {
         var map = LatencyMap(
             name: fileName, groups: groups.map(String.init), groupOfNode: groupOfNode,
             means: latencies.means)
-        let unitWarning = unitCheck.warning(about: map)
-        map.warnings = [unitWarning, latencies.warning(fileName: fileName)].compactMap(\.self)
+        if let warning = latencies.warning(fileName: fileName) { map.warnings = [warning] }
+
+        let evidence = RoundTripEvidence(
+            in: text, file: fileName, ignoring: map.groups + header.names)
+        map.roundTripEvidence = evidence.forColumn(header.ofLatencies)
+        map.isRoundTrip = map.roundTripEvidence == .certain
         return map
     }
 

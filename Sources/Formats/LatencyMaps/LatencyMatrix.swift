@@ -149,8 +149,7 @@ struct LatencyMatrix {
         // `Lag(s)` and `Latency (US)` have their unit where a heading would. But so do the plural
         // `Region(s)` and the country in `Sites (US)`.
         guard cell.contains(where: "([_".contains) else { return row.unitAsTitle }
-        return UnitMention(
-            names: [unit.rawValue[...]], isCertain: true, line: row.line, isAssumed: true)
+        return UnitMention(names: [unit.rawValue[...]], isCertain: false, line: row.line)
     }
 
     /// Returns the units in a row such as `unit,s,s`. If the row lacks some, they count for all

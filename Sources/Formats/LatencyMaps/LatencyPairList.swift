@@ -18,6 +18,8 @@ struct LatencyPairList {
     private(set) var entries: [LatencyTable.Entry] = []
     /// The units that may be meant for the latencies, in the order of their precedence.
     private(set) var unitMentions: [UnitMention] = []
+    /// The headings of all columns, and that of the latencies; empty if there is no header.
+    private(set) var header = LatencyTable.Header()
 
     init(_ rows: ArraySlice<LatencyTableRow>, head: LatencyTable.Head) throws {
         let topRows = head.topRows
@@ -26,6 +28,12 @@ struct LatencyPairList {
         guard let sample = rows.first(where: \.hasLatency) ?? rows.first else { return }
         let index = try Self.indexOfLatencies(in: sample, topRows: topRows)
         let groups = Set(rows.flatMap(\.leadingNames))
+
+        let headerRow = topRows.last { $0.linkColumns != nil } ?? topRows.last
+        if let headerRow, Self.hasHeading(headerRow, ofColumn: index, above: sample) {
+            header.names = headerRow.cells.map { String($0) }
+            header.ofLatencies = header.names[index]
+        }
 
         unitMentions = Self.unitsOfColumn(index, in: head, above: sample)
         let notes = head.notes.filter { groups.isDisjoint(with: $0.cells) }
@@ -68,10 +76,7 @@ struct LatencyPairList {
         var inHeadings: [UnitMention?] = []
         var inTitles: [UnitMention?] = []
         for row in head.topRows {
-            // Between spaces, the words of a title stand above the columns only by chance.
-            let width = row.cells.countToLastFilledCell
-            let hasHeading =
-                row.isSplitAtSpaces ? width == sample.cells.countToLastFilledCell : width > index
+            let hasHeading = hasHeading(row, ofColumn: index, above: sample)
             if hasHeading {
                 inHeadings.append(UnitMention(heading: row.cells[index], line: row.line))
             }
@@ -88,6 +93,14 @@ struct LatencyPairList {
             return row.linkColumns == nil ? UnitMention(rowOfUnits: cells, line: row.line) : nil
         }
         return [inHeadings, inUnitRows, inTitles].joined().compactMap(\.self)
+    }
+
+    private static func hasHeading(
+        _ row: LatencyTableRow, ofColumn index: Int, above sample: LatencyTableRow
+    ) -> Bool {
+        // Between spaces, the words of a title stand above the columns only by chance.
+        let width = row.cells.countToLastFilledCell
+        return row.isSplitAtSpaces ? width == sample.cells.countToLastFilledCell : width > index
     }
 
     /// Returns the units in the column at `index`, by their cells. Its heading is their label, so

@@ -27,6 +27,12 @@ struct LatencyTable {
         let line: Int
     }
 
+    /// The headings of a list of pairs.
+    struct Header {
+        var names: [String] = []
+        var ofLatencies = ""
+    }
+
     /// The rows above the body.
     struct Head {
         var topRows: [LatencyTableRow] = []
@@ -67,6 +73,7 @@ struct LatencyTable {
 
     /// The groups in the order of a matrix's header; empty for a list of pairs.
     private(set) var groups: [Substring] = []
+    private(set) var header = Header()
     let entries: [Entry]
     /// The units that the table names, whether or not they were applied to the `entries`.
     let unitMentions: [UnitMention]
@@ -86,6 +93,7 @@ struct LatencyTable {
         let head = Head(rows[..<bodyStart], below: droppedTitles)
 
         if let list = try Self.pairList(in: rows, bodyStart: bodyStart, head: head) {
+            header = list.header
             entries = list.entries
             unitMentions = list.unitMentions
             return

@@ -1,9 +1,12 @@
+import ArgumentParser
 import Engine
 
 /// The check that a latency map was read in the unit that its author meant.
 struct LatencyUnitCheck {
     private var tableMentions: [UnitMention] = []
+    private var hasUnitInTable = false
     private let remarks: [UnitMention]
+    private var unitOfComment: OptionText.Unit?
     /// The units at the ends of the latencies, with an empty text for milliseconds.
     private var suffixes: Set<Substring> = []
     private var hasNonzeroLatency = false
@@ -15,6 +18,7 @@ struct LatencyUnitCheck {
         isJSON = json != nil
         guard let json else {
             remarks = UnitMention.remarks(in: text)
+            unitOfComment = remarks.timeUnit
             return
         }
 
@@ -25,7 +29,10 @@ struct LatencyUnitCheck {
         remarks = UnitMention.remarks(in: Array(json.utf8)) + inComments
     }
 
-    mutating func add(_ mentions: [UnitMention]) { tableMentions += mentions }
+    mutating func add(_ mentions: [UnitMention]) {
+        tableMentions += mentions
+        hasUnitInTable = tableMentions.timeUnit != nil
+    }
 
     /// Takes note of a latency, such as `45` or `0.2s`, after any unit was appended to it.
     mutating func observe(_ latency: Substring) {
@@ -35,25 +42,37 @@ struct LatencyUnitCheck {
         }
     }
 
-    /// Returns a warning if a unit was not applied, or if all latencies are 0 although the file
-    /// does not say so; otherwise nil.
-    func warning(about map: LatencyMap) -> String? {
+    /// Returns `latency` with the unit of a comment such as `# in seconds`, unless it or its table
+    /// has a unit.
+    func addingUnitOfComment(to latency: Substring) -> Substring {
+        latency.appendingUnit(hasUnitInTable ? nil : unitOfComment)
+    }
+
+    /// Throws a `ValidationError` if a unit was not applied, or if all latencies are 0 although the
+    /// file does not say so.
+    func check(_ map: LatencyMap) throws {
         // In `# the nodes in us`, the word is a group.
         let mentions =
             tableMentions
             + remarks.filter { remark in
                 !remark.names.contains { map.groups.contains(String($0)) }
             }
-        let unusedUnit = mentions.warning(
-            about: suffixes, defaultScale: LatencyUnit.defaultScale, file: map.name,
+        // Any other unit than milliseconds has been appended to the latencies.
+        let namedScale = mentions.timeUnit == nil ? nil : LatencyUnit.defaultScale
+        let problem = mentions.problem(
+            with: suffixes, namedScale: namedScale, file: map.name,
             mayEndNumber: { !isJSON && OptionText.Unit(ofLatency: $0) != nil })
-        if let unusedUnit { return unusedUnit }
+        if let problem { throw ValidationError(problem) }
 
-        if suffixes.isEmpty { return "\(map.name): no latency was found, so all are 0 ms" }
-        guard hasNonzeroLatency, map.meanMilliseconds == 0...0 else { return nil }
+        if suffixes.isEmpty {
+            throw ValidationError("\(map.name): there is no latency: add one, as in 'eu us 80'")
+        }
+        guard hasNonzeroLatency, map.meanMilliseconds == 0...0 else { return }
         let advice =
             isJSON
             ? "convert the numbers to milliseconds" : "write it after each number, as in '0.2s'"
-        return "\(map.name): every latency rounds to 0 ms: if the unit is mistaken, \(advice)"
+        throw ValidationError(
+            "\(map.name): every latency rounds to 0 ms, since a map has whole milliseconds: if the "
+                + "unit is another, \(advice)")
     }
 }

@@ -66,6 +66,8 @@ extension UnitMention {
             self.init(names: [unit.rawValue[...]], isCertain: true, line: line)
         } else if let mention = UnitMention(text: heading, line: line) {
             self = mention
+        } else if let mention = UnitMention(unusableHeading: heading, line: line) {
+            self = mention
         } else {
             // The end of `mean-us` may be a unit, but not that of `east-us`.
             let words = LatencyUnit.words(inHeading: String(heading.prefix(100)))

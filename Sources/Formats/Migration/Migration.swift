@@ -69,7 +69,8 @@ package enum Migration {
 
         // A line of a sweep.
         if case .object(var sweep)? = object["sweep"], let words = sweep["arguments"]?.words {
-            sweep["arguments"] = .array(sweepArguments(words, of: release).map(JSONValue.string))
+            let migrated = sweepArguments(words, storedIn: json)
+            sweep["arguments"] = .array(migrated.map(JSONValue.string))
             object["sweep"] = .object(sweep)
         }
 
@@ -78,7 +79,8 @@ package enum Migration {
             object["command"] = .array(arguments(words).map(JSONValue.string))
         }
         if let words = object["arguments"]?.words {
-            object["arguments"] = .array(testArguments(words).map(JSONValue.string))
+            let migrated = latencyOptions(missingFrom: words, storedIn: json) + testArguments(words)
+            object["arguments"] = .array(migrated.map(JSONValue.string))
         }
         return .object(object)
     }
@@ -111,14 +113,17 @@ package enum Migration {
     }
 
     /// Returns the arguments with which `gossip-lab sweep` makes the same runs today.
-    private static func sweepArguments(_ stored: [String], of release: ReleaseNumber) -> [String] {
+    private static func sweepArguments(_ stored: [String], storedIn file: JSONValue) -> [String] {
+        let release = ReleaseNumber(of: file)
         // `--do` and its text are always last.
         var options = arguments(Array(stored.prefix { $0 != "--do" }))
 
         let namesDefaultNode = options.contains { $0.contains(NamedScenario.defaultNode.name) }
         if release <= lastWithoutHandOff, namesDefaultNode { options.append("--no-hand-off") }
 
-        guard stored.contains("--do"), var text = stored.last else { return options }
+        guard stored.contains("--do"), var text = stored.last else {
+            return options + latencyOptions(missingFrom: options, storedIn: file)
+        }
         if release <= lastWithDefaultsOfDo, !text.contains(ReleaseNumber.wordPrefix) {
             text = "\(ReleaseNumber.wordPrefix)\(release) \(text)"
         }

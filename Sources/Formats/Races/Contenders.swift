@@ -41,7 +41,8 @@ package struct Contenders: Hashable, Sendable {
     ) throws {
         let arguments = try RaceArguments(arguments, program: program)
         let base = Scenario().base(forCommands: commands, given: arguments.commonSettings)
-        let contenders = try Self.readContenders(in: arguments, base: base)
+        let contenders = try Self.readContenders(
+            in: arguments, base: ParsedContender.Base(scenario: base, commands: commands))
         try Self.checkCommonOptionsApply(in: arguments, to: contenders)
 
         scenarios = try Self.scenarios(of: contenders, in: arguments, commands: commands)
@@ -85,7 +86,8 @@ package struct Contenders: Hashable, Sendable {
 
     /// Reads each contender. A graph of a fixed size sets the node count of the other contenders
     /// that have a name: in `race net.dot heap`, the heap gets as many nodes as `net.dot` has.
-    private static func readContenders(in arguments: RaceArguments, base: Scenario) throws
+    private static func readContenders(in arguments: RaceArguments, base: ParsedContender.Base)
+        throws
         -> [ParsedContender]
     {
         let common = arguments.commonOptions

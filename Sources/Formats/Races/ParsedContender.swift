@@ -24,7 +24,7 @@ struct ParsedContender {
     private(set) var changeWarning: String?
 
     /// Throws a `ValidationError` if `word` stands for no contender.
-    static func read(_ word: String, common: [RaceArguments.Option], base: Scenario) throws
+    static func read(_ word: String, common: [RaceArguments.Option], base: Base) throws
         -> ParsedContender
     {
         do {
@@ -34,7 +34,7 @@ struct ParsedContender {
         }
     }
 
-    private init(_ word: String, common: [RaceArguments.Option], base: Scenario) throws {
+    private init(_ word: String, common: [RaceArguments.Option], base: Base) throws {
         self.word = word
         let commonWords = common.flatMap(\.words)
 
@@ -160,7 +160,7 @@ struct ParsedContender {
             throw ValidationError(
                 "'--latency' contradicts the \(source) in the file: leave '--latency' out.")
         }
-        return try stored.applying(options.flatMap(\.words))
+        return try Base(scenario: stored, commands: nil).applying(options.flatMap(\.words))
     }
 }
 
@@ -219,11 +219,18 @@ private enum WordKind {
     }
 }
 
-extension Scenario {
-    /// Returns this scenario with the options that the user has typed, or with their preset in its
-    /// place.
-    fileprivate func applying(_ arguments: [String]) throws -> Scenario {
-        try ScenarioOptions.parse(reading: arguments.joiningDashedValues, isTyped: true)
-            .scenario(base: self)
+extension ParsedContender {
+    /// The scenario that a contender's options change.
+    struct Base {
+        let scenario: Scenario
+        /// The text of `--do`, which may select the defaults of an earlier version.
+        let commands: String?
+
+        /// Returns the scenario with the options that the user has typed, or with their preset in
+        /// its place.
+        fileprivate func applying(_ arguments: [String]) throws -> Scenario {
+            try ScenarioOptions.parse(reading: arguments.joiningDashedValues, isTyped: true)
+                .given.beside(commands: commands).scenario(base: scenario)
+        }
     }
 }

@@ -50,8 +50,8 @@ extension Scenario {
     /// The warnings about latencies in the topology's file or the latency map: those that are
     /// missing, or not used.
     package var latencyWarnings: [String] {
-        let linkWarnings = LinkLatencyReader(topology)?.warnings(in: network) ?? []
-        return linkWarnings + (network.latencyMap?.warnings ?? [])
+        let linkWarning = LinkLatencyReader(topology)?.warning(in: network)
+        return [linkWarning].compactMap(\.self) + (network.latencyMap?.warnings ?? [])
     }
 
     /// The values of `--link-latency` that the topology's file allows.

@@ -68,8 +68,8 @@ extension Scenario {
     private var topologyArgument: String? {
         let withoutFile = topology.text
         let needsFile = withoutFile.isLongGraph || network.linkLatencies != nil
-        let argument = needsFile ? topology.argument : withoutFile
-        return argument.isLongGraph ? nil : argument
+        let argument = needsFile ? fileArgument(of: Setting.topology.name) : withoutFile
+        return argument?.isLongGraph == true ? nil : argument
     }
 
     /// Returns `defaults` with this scenario's protocol file, if it has one. With the file already
@@ -115,6 +115,9 @@ extension Scenario {
         var arguments: [String] = []
         // The values that the remaining settings get if no option names them.
         var implied = bases
+        // An inline graph has no columns, so it changes no default.
+        let namesFile = network.linkLatencies != nil || topology != self.topology.text
+        let requiredNames = namesFile ? namesOfDefaultsFromFiles : []
 
         // The first setting is the preset, which belongs to the start of the line.
         for setting in Setting.all.dropFirst() {
@@ -129,7 +132,8 @@ extension Scenario {
             }
 
             let value = setting.value(self)
-            if implied.allSatisfy({ setting.value($0) == value }) { continue }
+            let isImplied = implied.allSatisfy { setting.value($0) == value }
+            if isImplied && !requiredNames.contains(name) { continue }
 
             if name == Setting.topology.name {
                 arguments += ["--\(name)", topology]

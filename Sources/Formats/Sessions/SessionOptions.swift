@@ -101,7 +101,7 @@ package struct SessionOptions: ParsableArguments {
         guard hasCommands else { return nil }
 
         let text = commands.joined(separator: " ")
-        let scenario = try options.given.scenarioOfAnyCost(
+        let scenario = try options.given.beside(commands: text).scenarioOfAnyCost(
             base: defaults.base(forCommands: text, given: options.given))
         return try options.given.session(
             commandText: text, in: scenario, checksMessages: checksMessages)
@@ -135,6 +135,13 @@ extension Scenario {
 }
 
 extension GivenSettings {
+    /// Returns the settings with the meaning that they have beside `text`, the value of `--do`,
+    /// which may name an earlier version.
+    func beside(commands text: String?) -> GivenSettings {
+        guard let text, let release = (try? SessionLine(text))?.release else { return self }
+        return Migration.settings(self, ofLineFrom: release)
+    }
+
     /// Returns the session with the `commands` of `--do` in `scenario`, which these settings
     /// describe. Throws a `ValidationError`.
     func session(commandText commands: String, in scenario: Scenario, checksMessages: Bool = true)
@@ -166,7 +173,8 @@ extension GivenSettings {
         -> Scenario
     {
         let base = Scenario().base(forCommands: commands, given: self)
-        let seeded = try scenario(base: base, skipsInactive: skipsInactive).seeded(seed)
+        let seeded = try beside(commands: commands)
+            .scenario(base: base, skipsInactive: skipsInactive).seeded(seed)
         guard let commands else { return seeded }
         return try session(commandText: commands, in: seeded).scenarioWithCommandsAsScript()
     }

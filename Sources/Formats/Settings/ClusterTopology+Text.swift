@@ -42,14 +42,6 @@ extension ClusterTopology {
         return InlineGraph.text(of: givenGraph.graph, called: givenGraph.name) + editSuffix
     }
 
-    /// The value of `--topology` that gives the same topology again on this machine: its name or
-    /// path, or an inline graph if the file cannot be read again.
-    var argument: String {
-        guard let givenGraph else { return name }
-        let isFileUnreadable = InlineFile.isNeeded(for: givenGraph.name)
-        return isFileUnreadable ? text : name
-    }
-
     // MARK: Reading
 
     /// Returns true if `word` names a topology without a file, although its parameters or edits may

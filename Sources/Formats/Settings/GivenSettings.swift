@@ -135,6 +135,7 @@ package struct GivenSettings: Sendable {
             over: base, isForNode: !knowsNodeCount, skipsInactive: skipsInactive)
         var scenario = try applying(settings, to: base, skipsInactive: skipsInactive)
         adjustRecovery(of: &scenario, from: base)
+        try checkLatencyFiles(of: scenario, namedBy: settings)
         try checkConsistency(of: scenario, skipsInactive: skipsInactive)
 
         // Faults and fan-outs depend on the number of nodes, which is known only now.
@@ -182,6 +183,11 @@ package struct GivenSettings: Sendable {
         var topology = settingsByName["topology"]
         if topology == nil && format != nil { topology = GivenSetting(base.topology) }
         settings["topology"] = try topology?.rereadingTopology(as: format)
+        if !isForNode,
+            let latencies = try defaultLinkLatencies(of: settings["topology"], over: base)
+        {
+            settings[latencies.name] = latencies
+        }
 
         let file = try protocolFile(
             settingsByName[Setting.protocolFile.name], assignments: assignments,

@@ -54,7 +54,7 @@ extension Scenario {
 
     /// Returns the names of the settings that get an argument even if they agree with `defaults`.
     private func namesOfRequiredArguments(given defaults: Scenario) -> Set<String> {
-        var names: Set = ["seed"]
+        var names = namesOfDefaultsFromFiles.union(["seed"])
 
         // A protocol with its own defaults is part of `defaults`, so it shows as no difference.
         // The settings that choose it must be written anyway.
@@ -76,40 +76,6 @@ extension Scenario {
         if let file = fileArgument(of: name) { return ["--\(name)", file] }
         if name == "fault" { return faults.flatMap { ["--fault", text(of: $0)] } }
         return value.arguments(of: name)
-    }
-
-    // MARK: Files
-
-    /// Returns the value of a setting that may refer to a file; nil for other settings.
-    ///
-    /// If the file cannot be read again, as for a pipe, the value carries the contents instead.
-    package func fileArgument(of name: String) -> String? {
-        switch name {
-        case Setting.topology.name: topology.argument
-        case Setting.linkLatency.name: linkLatencyArgument
-        case Setting.latencyMap.name: latencyMapArgument
-        default: nil
-        }
-    }
-
-    /// The value of `--link-latency`: a column such as `latency_ms` if `--topology` names the file
-    /// with that column, and otherwise the latencies themselves.
-    private var linkLatencyArgument: String? {
-        guard let latencies = network.linkLatencies else { return nil }
-
-        let areFromTopologyFile = latencies.file == topology.givenGraph?.name
-        if areFromTopologyFile && isTopologyGivenByName { return latencies.name }
-        return InlineFile(name: latencies.name, contents: latencies.text).argument
-    }
-
-    /// False if the argument of `--topology` carries the graph itself.
-    private var isTopologyGivenByName: Bool { topology.argument == topology.name }
-
-    private var latencyMapArgument: String? {
-        guard let map = network.latencyMap else { return nil }
-        let isFileUnreadable = InlineFile.isNeeded(for: map.name)
-        guard isFileUnreadable else { return map.name }
-        return InlineFile(name: map.name, contents: "\(map)").argument
     }
 
     // MARK: Faults

@@ -12,7 +12,7 @@ extension Setting {
         "link-latency", .network, isLive: false,
         """
         Give each link its own latency, from the topology's file: the name of a column or \
-        attribute, or distance. (default: none)
+        attribute, distance, or none. (default: the column of latencies, if there is one)
         """,
         discussion: """
             Numbers are milliseconds, unless they or the name end in s, us or km. A column without \
@@ -24,8 +24,7 @@ extension Setting {
         get: { $0.network.linkLatencies?.name },
         set: { scenario, name in
             let latencies = try? LinkLatencyReader(scenario.topology)?.latencies(name)
-            scenario.network.linkLatencies = latencies
-            if latencies != nil { scenario.network.latencyMap = nil }
+            scenario.useLinkLatencies(latencies)
         },
         inactivity: { scenario in
             let hasGraphFile = scenario.topology.givenGraph != nil
@@ -43,12 +42,18 @@ extension GivenSetting {
     /// Creates the setting `--link-latency` with the latencies of a stored run, which need no file.
     init(_ latencies: LinkLatencies) {
         self.init(name: Setting.linkLatency.name, text: latencies.name, isFromStoredRun: true) {
-            $0.network.linkLatencies = latencies
+            $0.useLinkLatencies(latencies)
         }
     }
 }
 
 extension Scenario {
+    /// Makes `latencies` the source of the links' latencies; nil only removes the present ones.
+    mutating func useLinkLatencies(_ latencies: LinkLatencies?) {
+        if latencies != nil { network.prepareForPerLinkLatencies() }
+        network.linkLatencies = latencies
+    }
+
     /// Throws a `ValidationError` if the links' latencies were read for other nodes. Also throws if
     /// the user gave `--link-latency`, but no latencies could be read. `given` is that option with
     /// its value; nil if the user did not give it.

@@ -38,7 +38,7 @@ extension Setting {
             "network", .network, isLive: false,
             """
             The network model: maelstrom (with a queue per receiver) or ideal (no queues). \
-            (default: maelstrom)
+            (default: maelstrom, but ideal with a latency map or latencies of links)
             """,
             SettingFormat<NetworkModel.Delivery>.choice, steps: [],
             get: { $0.network.delivery }, set: { $0.network.delivery = $1 }),
@@ -52,7 +52,7 @@ extension Setting {
             Lines such as 'eu n0-n8', a group and its nodes, and 'eu us 80', the milliseconds \
             that a message takes, both ways unless 'us eu 90' is there too. Or a table from a \
             spreadsheet: a matrix with the groups in its first row and column, or a line for each \
-            pair. Without lines for nodes, the groups share them evenly.
+            pair. Without lines for nodes, the groups share them evenly, and each gets at least one.
             """,
         SettingFormat<LatencyMap>(
             parse: LatencyMapParser.readMap(fromFileAt:), value: { .text($0.name) }),
@@ -60,13 +60,14 @@ extension Setting {
         hasCommas: true,
         get: { $0.network.latencyMap }, set: { $0.useLatencyMap($1) })
 
-    /// The flag is stored in the latency map or in the links' latencies, so a new map is not halved
-    /// unless the flag is given again.
+    /// The flag is stored in the latency map or in the links' latencies, so it does not pass to a
+    /// new map.
     static let roundTrip = Setting(
         "round-trip", .network, isLive: false,
         """
         The latency map, or the column of --link-latency, has round-trip times, as cloud providers \
-        publish them. They are halved; a map's are rounded up to whole milliseconds. (default: off)
+        publish them. They are halved; a map's are rounded up to whole milliseconds. (default: off, \
+        unless the file says so)
         """, .flag, steps: [], neutral: false,
         get: { scenario in
             let network = scenario.network
@@ -103,11 +104,23 @@ extension Setting {
         get: { $0.network.opensConnections }, set: { $0.network.opensConnections = $1 })
 }
 
+extension NetworkModel {
+    /// Removes the links' own latencies, to make way for others. If there were none, the links
+    /// become independent, because in Maelstrom's queues a fast message would wait behind a slow
+    /// one. `--network` comes later in the table of settings, and so overrides that.
+    mutating func prepareForPerLinkLatencies() {
+        if hasSingleMeanLatency { delivery = .ideal }
+        removePerLinkLatencies()
+    }
+}
+
 extension Scenario {
     /// Makes `map` the only source of latencies. If the map assigns no nodes to its groups, the
-    /// cluster's nodes are divided evenly among the groups.
+    /// cluster's nodes are divided evenly among the groups. The cluster grows until each has one;
+    /// `GivenSettings` refuses that if the user has fixed its size.
     fileprivate mutating func useLatencyMap(_ map: LatencyMap) {
-        network.removePerLinkLatencies()
+        network.prepareForPerLinkLatencies()
+        if map.nodeCount == 0 { nodeCount = max(nodeCount, map.groups.count) }
         network.latencyMap = map.nodeCount > 0 ? map : map.divided(among: nodeCount)
 
         let defaultNetwork = NetworkModel()

@@ -86,12 +86,15 @@ extension GivenSetting {
         self.init(name: Setting.topology.name, text: topology.name) { $0.useTopology(topology) }
     }
 
-    /// The number of nodes of the topology that this setting selects; nil if that is not fixed.
-    package var requiredNodeCount: Int? {
+    /// The topology that this `--topology` selects.
+    var topology: ClusterTopology {
         var scenario = Scenario()
         apply(&scenario)
-        return scenario.topology.requiredNodeCount
+        return scenario.topology
     }
+
+    /// The number of nodes of that topology; nil if it is not fixed.
+    package var requiredNodeCount: Int? { topology.requiredNodeCount }
 
     /// Performs step 2: returns this `--topology` with its file read in the `--topology-format`,
     /// or unchanged if `format` is nil. Throws a `ValidationError` for a mistake in the file.
@@ -128,6 +131,6 @@ extension Scenario {
 
         let column = oldLatencies.name
         network.linkLatencies = try? LinkLatencyReader(topology)?.latencies(column)
-        network.linkLatencies?.isRoundTrip = oldLatencies.isRoundTrip
+        if oldLatencies.isRoundTrip { network.linkLatencies?.isRoundTrip = true }
     }
 }

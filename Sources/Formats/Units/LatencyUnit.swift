@@ -39,6 +39,11 @@ enum LatencyUnit {
         return Double(timeUnit.nanosecondCount) / 1_000
     }
 
+    /// Returns the word by which a heading names a length, such as `distance`; nil for none.
+    static func wordForLength(inHeading heading: String) -> String? {
+        words(inHeading: heading).first(where: ["distance", "dist", "length"].contains)
+    }
+
     /// Returns the words of a heading in lower case. `RTTDelay_ms` has `rtt`, `delay` and `ms`.
     static func words(inHeading heading: String) -> [String] {
         // A run of capitals (`RTT`), or small letters after an optional capital (`Delay`, `ms`).

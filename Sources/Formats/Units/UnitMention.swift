@@ -5,7 +5,7 @@ import Text
 ///
 /// Short units are also codes and words: `US` is a country, and `S` a size. So a mention is either
 /// *certain*, and may be applied, or *doubtful*, and never is. A reader collects all mentions, and
-/// ends with `warning`, so that no unit is dropped in silence.
+/// ends with `problem`, so that a file whose unit is in doubt is refused.
 struct UnitMention {
     /// The labels of a row or a column of units.
     private static let unitLabels: Set = [
@@ -20,7 +20,7 @@ struct UnitMention {
     ])
 
     /// The words with which a title says no more than that the table has latencies.
-    private static let wordsOfPlainTitles = announcements.union([
+    static let wordsOfPlainTitles = announcements.union([
         "round", "one", "way", "link", "mean", "median", "average", "all", "values", "are",
         "from", "to",
     ])
@@ -30,8 +30,6 @@ struct UnitMention {
     let isCertain: Bool
     /// The line number, counted from 1; 0 for none.
     let line: Int
-    /// True if the unit is applied, with a warning, although it may be a plural or a code.
-    private(set) var isAssumed = false
 
     /// The unit to apply; nil if the mention is doubtful, names different units, or names one that
     /// latencies cannot have, such as `min`.
@@ -131,7 +129,7 @@ extension UnitMention {
 
 extension UnitMention {
     /// The number of bytes of a text that are searched.
-    private static var searchedLength: Int { 400 }
+    static var searchedLength: Int { 400 }
     /// The most mentions that are taken from the comments of a file.
     private static var maximumRemarkCount: Int { 20 }
 
@@ -159,8 +157,23 @@ extension UnitMention {
         self.init(names: names, isCertain: !certain.isEmpty, line: line)
     }
 
-    /// Returns the units in a file's comments, such as `# in seconds`, and in members such as
-    /// `"unit": "s"`. Nothing says which numbers they are for, so all are doubtful.
+    /// Reads a heading that suggests numbers which cannot be latencies as they are; nil for any
+    /// other heading. The mention is doubtful: `latency_h`, `delay (min)`, `distance`.
+    init?(unusableHeading heading: some StringProtocol, line: Int) {
+        let words = LatencyUnit.words(inHeading: String(heading.prefix(100)))
+        guard let last = words.last else { return nil }
+
+        // By itself, `d` is only a name, and `min` a minimum.
+        let endsInLongUnit =
+            LatencyUnit.isUnit(last) && LatencyUnit.microseconds(per: last[...]) == nil
+            && (words.count > 1 || last.count > 3)
+        let length = LatencyUnit.wordForLength(inHeading: words.joined(separator: " "))
+        guard let word = endsInLongUnit ? last : length else { return nil }
+        self.init(names: [word[...]], isCertain: false, line: line)
+    }
+
+    /// Returns the units in a file's comments, and in members such as `"unit": "s"`. A line with
+    /// nothing but a comment, such as `# in seconds`, counts as a title. All others are doubtful.
     static func remarks(in bytes: [UInt8]) -> [UnitMention] {
         var mentions: [UnitMention] = []
         let lines = bytes.split(separator: UInt8.lineFeed, omittingEmptySubsequences: false)
@@ -169,7 +182,12 @@ extension UnitMention {
                 guard let remark, let mention = UnitMention(text: remark, line: number),
                     mention.isCertain
                 else { continue }
-                mentions.append(mention.doubtful)
+
+                let isWholeLine = line.drop { $0.ascii == " " }.starts(with: remark.utf8)
+                let isTitle = UnitMention(title: [remark[...]], line: number)?.isCertain ?? false
+                // In `# latency in us`, the word may be a region.
+                let isCertain = isWholeLine && isTitle && mention.names != ["us"]
+                mentions.append(isCertain ? mention : mention.doubtful)
             }
         }
         return mentions
@@ -177,7 +195,7 @@ extension UnitMention {
 
     /// Returns the comment in `line`. That may also be the key `comment` of GML or JSON, or the
     /// `label=` of a whole graph in DOT.
-    private static func comment(in line: ArraySlice<UInt8>) -> String? {
+    static func comment(in line: ArraySlice<UInt8>) -> String? {
         var start = line.starts(with: "%".utf8) ? line.startIndex : nil
         var isInAttributes = false
         for index in line.indices where start == nil {
@@ -302,55 +320,6 @@ private struct Sentence {
     private func gap(before index: Int) -> Substring {
         let start = index > 0 ? words[index - 1].endIndex : text.startIndex
         return text[start..<words[index].startIndex]
-    }
-}
-
-// MARK: - Warning
-
-extension [UnitMention] {
-    /// The unit of the first mention that can be applied; nil if there is none.
-    var unitName: Substring? { lazy.compactMap(\.unitName).first }
-
-    /// Returns a warning about the first unit that none of the `latencies` has, or that
-    /// `isAssumed`; nil if there is none. A latency has the unit at its end, as `80us` does, or
-    /// else that of `defaultScale`. `mayEndNumber` says which units the file's numbers can have.
-    func warning(
-        about latencies: some Sequence<Substring>, defaultScale: Double, file: String,
-        mayEndNumber: (Substring) -> Bool
-    ) -> String? {
-        guard !isEmpty else { return nil }
-        let suffixes = Set(latencies.lazy.map(\.trailingLetters))
-        let scalesInUse = suffixes.compactMap { suffix in
-            suffix.isEmpty ? defaultScale : LatencyUnit.microseconds(per: suffix)
-        }
-
-        for mention in self {
-            let unused = mention.names.first { name in
-                !scalesInUse.contains { $0 == LatencyUnit.microseconds(per: name) }
-            }
-            let place = mention.line > 0 ? "\(file):\(mention.line)" : file
-            guard let unused else {
-                guard mention.isAssumed else { continue }
-                return "\(place): a word of the title is taken for the unit of the latencies, "
-                    + "'\(mention.names[0])': if it is no unit, remove it"
-            }
-
-            let name = String(unused.unicodeScalars.prefix(40)).terminalEscaped
-            let isDefault = scalesInUse.allSatisfy { $0 == LatencyUnit.defaultScale }
-            let start = "\(place): '\(name)' is not applied as a unit"
-            guard isDefault else {
-                return "\(start), because the latencies have another unit: name only one"
-            }
-
-            let symbol = OptionText.Unit(ofLatency: unused)?.rawValue ?? name.lowercased()
-            let advice =
-                mayEndNumber(unused)
-                ? "write it after each number, as in '2\(symbol)'"
-                : "convert the numbers to milliseconds"
-            return "\(start), so the latencies are read in milliseconds: if it is their unit, "
-                + advice
-        }
-        return nil
     }
 }
 

@@ -88,7 +88,11 @@ struct TopologyCommand: ParsableCommand {
 
         let given = try GivenSettings(arguments: arguments)
         do {
-            return try given.scenario()
+            if linkLatency != nil { return try given.scenario() }
+            if let withOwnLatencies = try? given.scenario() { return withOwnLatencies }
+
+            // A column that a run would refuse does not change the graph.
+            return try given.adding(GivenSettings(arguments: ["--link-latency", "none"])).scenario()
         } catch {
             throw InputFailure("\(error)")
         }

@@ -15,7 +15,29 @@ extension Array where Element == String {
             let contentsByName = setting.inlineContents(in: combinations)
             arguments = arguments.replacingValues(of: setting, with: contentsByName)
         }
+        guard arguments != self else { return self }
+
+        // An inline input lacks the headings that select a column, or say that it has round trips.
+        let optionCount = arguments.prefix { $0 != "--do" }.count
+        arguments.insert(contentsOf: optionsFromHeadings(of: combinations), at: optionCount)
         return arguments
+    }
+
+    /// Returns the options that all `combinations` have from their files, and not from arguments.
+    private func optionsFromHeadings(of combinations: [Scenario]) -> [String] {
+        var options: [String] = []
+        let columns = Set(combinations.map { $0.fileArgument(of: "link-latency") })
+        if !contains(where: { $0.hasPrefix("--link-latency") }), columns.count == 1,
+            case let latencies?? = columns.first
+        {
+            options += ["--link-latency", latencies.replacing(",", with: "%2C")]
+        }
+
+        let areHalved = combinations.allSatisfy {
+            $0.network.latencyMap?.isRoundTrip ?? $0.network.linkLatencies?.isRoundTrip ?? false
+        }
+        if areHalved, !contains("--round-trip") { options.append("--round-trip") }
+        return options
     }
 
     /// Replaces names in the lists of `setting`, in any of three spellings: `--topology=ring,-`,

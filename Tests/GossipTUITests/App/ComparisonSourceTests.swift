@@ -114,7 +114,7 @@ struct ComparisonSourceTests {
         player.type("topology heap latency-map \(map.path)")
 
         let names = try #require(player.comparison?.change.difference.sideLabels)
-        #expect(names.baseline.long == "grid, 100 ms per link")
+        #expect(names.baseline.long == "grid, 100 ms per link, network maelstrom")
         #expect(
             names.changed.long.hasPrefix("heap, latency-map ")
                 && names.changed.differsInSeveralSettings)

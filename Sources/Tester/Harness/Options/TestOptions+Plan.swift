@@ -127,11 +127,6 @@ extension TestOptions {
     }
 
     private func checkRequiredFilesAreGiven(hasGraphFile: Bool) throws {
-        let hasLatencyTable = latencyMap != nil || linkLatency != nil
-        if roundTrip && !hasLatencyTable {
-            throw ValidationError("'--round-trip' needs a table: add '--latency-map FILE'.")
-        }
-
         let needsGraphFile = linkLatency != nil || topologyFormat != nil
         if needsGraphFile && !hasGraphFile {
             let option = linkLatency != nil ? "--link-latency" : "--topology-format"
@@ -149,7 +144,11 @@ extension TestOptions {
         base.seed = .random(in: Self.randomSeeds)
 
         // A setting that has no effect in this scenario is skipped, and is no error.
-        var scenario = try givenSettings().scenario(base: base, skipsInactive: true)
+        var scenario = try givenSettings().adding(networkSettings(nodeCount: nodeCount))
+            .scenario(base: base, skipsInactive: true)
+        if roundTrip == true, scenario.network.hasSingleMeanLatency {
+            throw ValidationError("'--round-trip' needs a table: add '--latency-map FILE'.")
+        }
 
         // Without `--concurrency` or a challenge, the count is nil: one client for each node.
         let challengeClientCount = challenge.map { $0.clientsPerNode * nodeCount }
@@ -158,17 +157,25 @@ extension TestOptions {
         return scenario
     }
 
+    /// Returns the settings that a file of latencies would otherwise choose.
+    private func networkSettings(nodeCount: Int) throws -> GivenSettings {
+        var settings = [network].compactMap(\.self)
+        if latencyMap != nil {
+            settings.append(try Setting.parser(of: "node-count")("\(nodeCount)"))
+        }
+
+        // `--round-trip` is a flag here, but in a scenario it is a setting with a value.
+        if let roundTrip {
+            settings.append(try Setting.parser(of: "round-trip")(roundTrip ? "on" : "off"))
+        }
+        return GivenSettings(settings)
+    }
+
     private func givenSettings() throws -> GivenSettings {
-        var settings = [
+        let settings = [
             topology, topologyFormat, rate, timeLimit, latency, latencyDist, latencyMap,
             linkLatency, nemesisInterval, seed, recovery,
         ].compactMap(\.self)
-
-        // `--round-trip` is a flag here, but in a scenario it is a setting with the value `on`.
-        if roundTrip {
-            let parseRoundTrip = Setting.parser(of: "round-trip")
-            settings.append(try parseRoundTrip("on"))
-        }
         return GivenSettings(settings + nemesis + fault)
     }
 

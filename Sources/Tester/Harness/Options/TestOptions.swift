@@ -127,8 +127,15 @@ package struct TestOptions: ParsableArguments {
         "The column or attribute of the topology's file with each link's latency, or distance.")
     var linkLatency: GivenSetting?
 
-    @Flag(help: "The map or column has round-trip times, as clouds publish them; latency is half.")
-    var roundTrip = false
+    @Flag(
+        inversion: .prefixedNo,
+        help: "The map or column has round-trip times, as clouds publish them; latency is half.")
+    var roundTrip: Bool?
+
+    @Option(
+        setting: "network", "model",
+        "maelstrom or ideal. (default: maelstrom, but ideal with a latency for each link)")
+    var network: GivenSetting?
 
     @Option(
         help: ArgumentHelp(

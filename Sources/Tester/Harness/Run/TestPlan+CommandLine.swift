@@ -24,7 +24,8 @@ extension TestPlan {
         guard let typedArguments else { return TestArguments(commandLine) }
 
         var kept = typedArguments.withoutRepetition.removing(
-            options: Self.optionsOfTest, flags: ["--round-trip", "--stress", "--forgiving"])
+            options: Self.optionsOfTest,
+            flags: ["--round-trip", "--no-round-trip", "--stress", "--forgiving"])
         // The user may shrink a run in another folder than the one in which it was started.
         var ownWords = testWords
         if kept.contains("--bin") {
@@ -37,7 +38,7 @@ extension TestPlan {
     /// The settings of the scenario that the tester has options for.
     private static let settingNames = [
         "topology", "rate", "time-limit", "latency", "latency-dist", "latency-map", "link-latency",
-        "round-trip", "nemesis", "nemesis-interval", "fault", "recovery", "seed",
+        "round-trip", "network", "nemesis", "nemesis-interval", "fault", "recovery", "seed",
     ]
 
     /// The options with a value that `testWords` replace.
@@ -73,12 +74,13 @@ extension TestPlan {
 
     private var scenarioWords: [String] {
         let defaults = Scenario.maelstromDefault
+        let requiredNames = scenario.namesOfDefaultsFromFiles.union(["seed"])
 
         var words: [String] = []
         for name in Self.settingNames {
             guard let setting = Setting.named(name) else { continue }
             let value = setting.value(scenario)
-            if name == "seed" || value != setting.value(defaults) {
+            if requiredNames.contains(name) || value != setting.value(defaults) {
                 words += value.arguments(of: name)
             }
         }
