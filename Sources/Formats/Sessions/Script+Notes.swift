@@ -2,7 +2,7 @@ import Engine
 
 /// Notes on commands that may not do what was meant, such as a `resume` of a node that was killed.
 ///
-/// `--do` refuses an `idleEndNote`. A stored run or a lesson only gets the note, and still opens.
+/// `--do` refuses an `idleEndNote`. A stored run, a lesson or a line with a version gets the note.
 extension Script {
     /// Returns the notes for a run of `scenario`, at most one on each of these:
     ///

@@ -33,14 +33,14 @@ extension Session {
             return nil
         }
 
-        guard let commands = timedLines else { return nil }
+        guard let script = recordedScript(endingAt: end?.instant) else { return nil }
         // A command may spell out a whole graph, and so be too long for a command line.
-        if commands.contains(where: \.isLongGraph) { return nil }
+        if script.lines.contains(where: \.isLongGraph) { return nil }
         let liftsTimeLimit = endlessPreset != nil || scenario.isEndlessUntilConverged
-        let words = (liftsTimeLimit ? [SessionLine.endlessKeyword] : []) + commands
+        let line = script.argument(in: scenario, liftsTimeLimit: liftsTimeLimit)
 
         var arguments = scenario.usualSpelling(of: options)
-        if !words.isEmpty { arguments += ["--do", words.joined(separator: " ")] }
+        if !line.isEmpty { arguments += ["--do", line] }
         return arguments
     }
 
@@ -59,9 +59,14 @@ extension Scenario {
 }
 
 extension Script {
-    /// Returns the value of `--do`. With `liftsTimeLimit`, it begins with the word `endless`.
-    package func argument(liftsTimeLimit: Bool = false) -> String {
-        let prefix = liftsTimeLimit ? [SessionLine.endlessKeyword] : []
-        return (prefix + lines).joined(separator: " ")
+    /// Returns the value of `--do` in a run of `scenario`. With `liftsTimeLimit`, it has the word
+    /// `endless`. A line whose commands would be refused as a slip, if typed, names the version.
+    package func argument(in scenario: Scenario, liftsTimeLimit: Bool = false) -> String {
+        var words: [String] = []
+        if idleEndNote(in: PlannedRun(scenario).scenarioWithoutScript) != nil {
+            words.append("\(SessionLine.versionPrefix)\(ReleaseNumber.current)")
+        }
+        if liftsTimeLimit { words.append(SessionLine.endlessKeyword) }
+        return (words + lines).joined(separator: " ")
     }
 }

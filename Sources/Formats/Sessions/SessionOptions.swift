@@ -156,7 +156,8 @@ extension GivenSettings {
             guard checksMessages, !isOfOtherRelease else { return session }
 
             try session.checkMessageCommands()
-            if let note = session.scriptAsTyped?.idleEndNote(in: session.scenario) {
+            let isTyped = !commands.contains(SessionLine.versionPrefix)
+            if isTyped, let note = session.scriptAsTyped?.idleEndNote(in: session.scenario) {
                 throw ValidationError(note)
             }
             return session

@@ -92,7 +92,7 @@ extension SweepPlan {
         }
 
         if let script = scenario.script, !combinations.contains(where: { $0.script == script }) {
-            return "--do \(script.argument().shellQuoted)"
+            return "--do \(script.argument(in: scenario).shellQuoted)"
         }
 
         // All options are planned, but the code in a protocol file may have been edited since.

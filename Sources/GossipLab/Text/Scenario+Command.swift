@@ -51,7 +51,7 @@ extension Scenario {
         guard let script else { return words }
 
         // For an endless script, `shortestArguments` has chosen a start without a time limit.
-        return words + ["--do", script.argument(liftsTimeLimit: isEndlessUntilConverged)]
+        return words + ["--do", script.argument(in: self, liftsTimeLimit: isEndlessUntilConverged)]
     }
 
     /// Returns words such as `--node-count 9 --topology heap --seed 7`, and then any script:
@@ -65,7 +65,7 @@ extension Scenario {
         if challenge == nil { words += ["--preset", NamedScenario.maelstromGrid.name] }
 
         // The defaults of `run` have a time limit, which an endless script must lift.
-        return words + ["--do", script.argument(liftsTimeLimit: hasEndlessScript)]
+        return words + ["--do", script.argument(in: self, liftsTimeLimit: hasEndlessScript)]
     }
 
     /// Returns `arguments` as users write them, such as `--protocol` for `--dissemination`, and

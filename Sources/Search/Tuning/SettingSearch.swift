@@ -23,10 +23,8 @@ package struct SettingSearch: Sendable {
     /// True if the current settings win whenever they meet the goals, even at a higher cost.
     private let keepsCurrent: Bool
     private let runner: TrialRunner
-    /// The number of shorter periods to show next to the answer.
-    private let fasterNeighborCount: Int
-    /// The number of longer periods to show next to the answer.
-    private let slowerNeighborCount: Int
+    /// The number of periods to show on each side of the answer.
+    private let neighborCount: Int
 
     /// The smallest ratio of two costs that counts as a difference.
     private static let significantCostRatio = 1.05
@@ -38,8 +36,7 @@ package struct SettingSearch: Sendable {
     package var seedCount: Int { runner.seedCount }
 
     /// `scenarios` returns a scenario with the given settings for each condition; nil if the
-    /// settings are inconsistent. If `isBrief` is true, the answer shows only the next shorter
-    /// period beside the best period.
+    /// settings are inconsistent. If `isBrief` is true, the answer has only the best period.
     package init(
         _ space: SearchSpace, current: [SearchSpace.SettingChoice], keepsCurrent: Bool = false,
         goals: [Goal], cost: Quantity, seedCount: Int, isBrief: Bool = false,
@@ -51,8 +48,7 @@ package struct SettingSearch: Sendable {
         runner = TrialRunner(goals: goals, cost: cost, seedCount: seedCount, scenarios: scenarios)
 
         let neighborsPerSide = runner.isAboutFailureDetection ? 1 : 2
-        fasterNeighborCount = isBrief ? 1 : neighborsPerSide
-        slowerNeighborCount = isBrief ? 0 : neighborsPerSide
+        neighborCount = isBrief ? 0 : neighborsPerSide
     }
 
     /// Runs the search, using and extending `cache`. The first rule that applies decides:
@@ -163,7 +159,7 @@ package struct SettingSearch: Sendable {
     private func neighborTrials(
         around periodIndex: Int, others: [SearchSpace.SettingChoice], with cache: RunCache
     ) throws -> [Trial] {
-        let wanted = (periodIndex - fasterNeighborCount)..<(periodIndex + slowerNeighborCount + 1)
+        let wanted = (periodIndex - neighborCount)..<(periodIndex + neighborCount + 1)
         let periodIndices = space.period.values.indices.clamped(to: wanted)
         let choices = periodIndices.map { space.settings(periodIndex: $0, others: others) }
         return try runner.fullTrials(of: choices, with: cache).compactMap(\.self)

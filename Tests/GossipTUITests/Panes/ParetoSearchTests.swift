@@ -68,6 +68,15 @@ import Testing
         #expect(!front.isSearching && front.remainingRuns.first == runs[200])
         front.search(for: Scenario())
         front.add(Array(outcomes[200...]))
+
+        // The best settings are confirmed with the other seeds.
+        #expect(front.isSearching && front.remainingRuns.map(\.seed) == Array(3..<20))
+        while front.isSearching {
+            front.add(
+                front.remainingRuns.map { run in
+                    RunOutcome(seed: run.seed, digest: 0, isValid: true) { _ in 10 }
+                })
+        }
         #expect(!front.isSearching && front.finishedFraction == 1 && front.remainingRuns.isEmpty)
         front.search(for: Scenario())
         #expect(!front.isSearching)
