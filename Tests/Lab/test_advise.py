@@ -21,7 +21,7 @@ def test_an_answer_counts_the_runs_that_meet_the_goal():
 def test_an_answer_holds_with_other_seeds():
     cluster = ["--node-count", "20", "--time-limit", "10", "--goal", "max <= 2s"]
     text = output("advise", *cluster)
-    assert not text.startswith("Keep") and "not enough" in text
+    assert not text.startswith("Keep") and "not enough" in " ".join(text.split())
     repeat = re.search(r"^repeat +gossip-lab run (.*) --seed 42$", text, re.MULTILINE)[1]
     sweep = output("sweep", *repeat.split(), "--seed", "1000", *cluster[-2:], "--format", "text")
     assert int(re.search(r" (\d+)/100 ", sweep)[1]) >= 90

@@ -83,8 +83,10 @@ def test_a_failure_with_partitions_comes_with_its_command():
     ("--rate 7 --value-interval 700ms", "'--rate' has no effect"),
     ("--gossip-peers neighbors", "'--gossip-peers' has no effect"),
     ("--challenge 3b --latency-dist exponential", "the latency is 0"),
+    ("hub --batch-interval 100ms --batch-clock synchronous", "hub times its own batches"),
     ("heap hub", "the topology has no effect"), ("ring rumor", "'--gossip-peers neighbors'"),
-    ("torus:3x3 rumor", "'--gossip-peers all'"), ("ethereum --d-out 7", "is at most 4 here"),
+    ("graph:path:3:0-1/1-2 rumor", "'--gossip-peers all'"),
+    ("gossipsub --d-out 7", "is at most 3 here"),
     ("--nodes 5 --node-count 9", "are the same setting"),
     ("gossipsub --fanout 3 --d 8", "are the same setting"),
     ("gossipsub --flood-publish-limit 1", "'--flood-publish-limit' has no effect"),
@@ -252,7 +254,7 @@ def test_a_folder_with_a_compressed_log_is_not_said_to_have_none(folder):
 def test_a_heal_that_ends_nothing_is_refused(commands, idle):
     ended = run("run", "--do", f"{commands} end@3s")
     assert (ended.returncode == 2) == bool(idle)
-    assert re.findall("'(.*?)' ends nothing", ended.stderr) == ([idle] if idle else [])
+    assert re.findall("'([^']*)' ends nothing", ended.stderr) == ([idle] if idle else [])
 
 
 @pytest.mark.parametrize("commands, notes", [
@@ -268,5 +270,6 @@ def test_a_heal_that_ends_nothing_is_refused(commands, idle):
 ])
 def test_an_end_for_another_kind_of_fault_names_the_right_verb(commands, notes):
     ended = run("run", "--do", f"{commands} end@3s")
-    assert re.findall("'(.*?)' at 2s ends nothing: .* use '(.*?)'", ended.stderr) == notes
-    assert (ended.returncode == 2) == bool(notes)
+    assert re.findall("'([^']*)' at 2s ends nothing: .* use '(.*?)'", ended.stderr) == notes
+    names_nodes = commands.endswith("n3,n4@2s")
+    assert (ended.returncode == 2) == names_nodes

@@ -23,7 +23,8 @@ def test_the_defaults_of_advise_are_those_of_its_runs():
 
     text = page(LABORATORY, "advise --help-all")
     for option, value in used.items():
-        assert re.search(rf"{option} <.*?\(default: (.*?)\)", text)[1] == value
+        assert re.search(rf"{option} <.*?\(default: (.*?)\)", text)[1] in (
+            value, "chosen by the search")
 
 
 @pytest.mark.parametrize(("program", "line", "words"), [

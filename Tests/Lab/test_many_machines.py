@@ -99,7 +99,7 @@ def test_runs_without_the_reading_of_a_later_goal_are_counted():
     output(*SWEEP, "--goal", "missing = 0", "--output", "a.ndjson")
     ended = run("report", "a.ndjson")
     assert ended.stdout.startswith("caution      5 runs were stored without 'missing'")
-    assert len(re.findall(r"^[* ] \w+ .* - +\?$", ended.stdout, re.MULTILINE)) == 3
+    assert len(re.findall(r"^[* ] \w+ .* - +\? +\?$", ended.stdout, re.MULTILINE)) == 3
     assert ended.stdout.endswith("not judged   3 combinations have runs without these metrics\n")
     assert "different goals or axes" in ended.stderr
 

@@ -17,11 +17,3 @@ def test_only_invalid_runs_are_blamed_for_a_missing_front(options, is_valid):
     reason = "" if is_valid else ": none is valid in all runs, so there is no front"
     assert f"\nthe first 60 of 61 combinations{reason}\n" in text
     assert ("no combination has only valid runs" in text) != is_valid
-
-
-def test_a_sweep_over_the_node_count_has_no_caution_about_a_front():
-    text = output(
-        "sweep", "--topology", "grid,line", "--node-count", "5,9", "--latency", "10,20",
-        "--runs", "2", "--output", "runs.ndjson")
-    assert "the conditions differ" not in text
-    assert "the conditions differ" not in output("report", "runs.ndjson")

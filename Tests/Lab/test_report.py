@@ -111,11 +111,11 @@ def test_a_report_says_when_the_seeds_of_combinations_differ(lines):
     assert "repeat" not in equal
 
 
-def test_combinations_with_different_tasks_are_compared_with_a_caution():
+def test_combinations_with_different_tasks_are_not_compared():
     words = ["run", "--time-limit", "2", "--format", "ndjson", "--latency"]
     write("runs.ndjson", [output(*words, "10"), output(*words, "100")])
     report = output("report", "runs.ndjson")
-    assert "caution      the conditions differ in latency" in report
+    assert "latency" in report and not re.search(r"^(\*|fastest|cheapest)", report, re.MULTILINE)
 
 
 def test_runs_that_differ_in_the_same_scenario_are_refused(lines):

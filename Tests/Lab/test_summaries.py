@@ -47,8 +47,7 @@ def test_means_are_called_means():
     (["tree10", "--batch-interval", "100ms", *SYNCHRONOUS, "--latency", "0"], False),
     (["tree10", "--batch-interval", "100ms", *SYNCHRONOUS, "--latency-dist", "uniform"], False),
     (["tree10", "--batch-interval", "100ms", "--time-limit", "1"], False),
-    (["direct", "--batch-interval", "100ms", *SYNCHRONOUS], False),
-    (["hub", "--batch-interval", "100ms", *SYNCHRONOUS], False)])
+    (["direct", "--batch-interval", "100ms", *SYNCHRONOUS], False)])
 def test_batches_that_arrive_as_the_timers_tick_get_a_caution(options, has_caution):
     text = words(run("run", *options).stdout)
     assert text.startswith("valid")

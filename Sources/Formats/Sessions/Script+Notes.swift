@@ -2,7 +2,7 @@ import Engine
 
 /// Notes on commands that may not do what was meant, such as a `resume` of a node that was killed.
 ///
-/// `--do` refuses an `idleEndNote`. A stored run, a lesson or a line with a version gets the note.
+/// A typed `--do` line is refused for a `slip`. A stored run or a lesson only gets the note.
 extension Script {
     /// Returns the notes for a run of `scenario`, at most one on each of these:
     ///
@@ -18,6 +18,10 @@ extension Script {
         let idleClientsNote = scenario.idleClientsNote(on: timedFixedCommands)
         return [isolationNote, editNote, endNote, idleClientsNote].compactMap(\.self)
     }
+
+    /// Returns the note on a command that names the nodes or links to recover, but leaves them as
+    /// they are, such as `resume n3` after `kill n3`. A plain `heal` may just be a precaution.
+    func slip(in scenario: Scenario) -> String? { idleEndNote(in: scenario, onlyForTargets: true) }
 
     /// The commands that are the same in every run.
     private var timedFixedCommands: [TimedLiveCommand] {
@@ -46,7 +50,7 @@ extension Script {
     /// none. For `kill n3@1s resume n3@2s`, the note is:
     ///
     ///     'resume' at 2s ends nothing: after a kill, use 'restart'
-    func idleEndNote(in scenario: Scenario) -> String? {
+    private func idleEndNote(in scenario: Scenario, onlyForTargets: Bool = false) -> String? {
         var openFaults: [Fault] = []
         // A command may be meant for a scheduled or random fault, unless it names links.
         var hasOtherFaults = scenario.hasFaults
@@ -58,7 +62,8 @@ extension Script {
                 if case .change(.nemesis) = command { hasOtherFaults = true }
                 openFaults = command.applied(to: openFaults, nodeCount: scenario.nodeCount)
 
-                guard let verb = command.endingVerb else { continue }
+                let isChecked = !onlyForTargets || step.command.namesTargets
+                guard isChecked, let verb = command.endingVerb else { continue }
                 if !hasOtherFaults, let latest = before.last, !before.contains(where: verb.undoes) {
                     let fitting = FaultEnd(of: latest).withoutTarget
                     return "'\(verb)' at \(step.instant.secondsText)s ends nothing: after a "
@@ -90,6 +95,17 @@ extension Script {
             ? "no earlier command has left a fault on these links"
             : "give exactly the links of a fault, or 'heal' alone for all faults of links"
         return "'\(command)@\(instant.secondsText)s' ends nothing: \(advice)"
+    }
+}
+
+extension ScriptCommand {
+    /// True if the command lists its nodes or links, and leaves no choice to the seed.
+    fileprivate var namesTargets: Bool {
+        switch self {
+        case .fixed(let command): command != .heal
+        case .restart(let group, nil), .resume(let group, nil): group != .everyone
+        default: false
+        }
     }
 }
 

@@ -63,7 +63,7 @@ extension Script {
     /// `endless`. A line whose commands would be refused as a slip, if typed, names the version.
     package func argument(in scenario: Scenario, liftsTimeLimit: Bool = false) -> String {
         var words: [String] = []
-        if idleEndNote(in: PlannedRun(scenario).scenarioWithoutScript) != nil {
+        if slip(in: PlannedRun(scenario).scenarioWithoutScript) != nil {
             words.append("\(SessionLine.versionPrefix)\(ReleaseNumber.current)")
         }
         if liftsTimeLimit { words.append(SessionLine.endlessKeyword) }

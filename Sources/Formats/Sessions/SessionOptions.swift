@@ -157,7 +157,7 @@ extension GivenSettings {
 
             try session.checkMessageCommands()
             let isTyped = !commands.contains(SessionLine.versionPrefix)
-            if isTyped, let note = session.scriptAsTyped?.idleEndNote(in: session.scenario) {
+            if isTyped, let note = session.scriptAsTyped?.slip(in: session.scenario) {
                 throw ValidationError(note)
             }
             return session

@@ -25,11 +25,10 @@ extension GivenSettings {
     }
 
     /// Refuses a topology that the protocol ignores. A graph of a fixed size still supplies the
-    /// nodes, so it is refused only if the user may expect random gossip to follow its links.
+    /// nodes, and `--gossip-peers all` says that random gossip is meant to ignore the links.
     private func checkTopologyHasEffect(in scenarios: [Scenario]) throws {
         func isIgnored(in scenario: Scenario) -> Bool {
-            scenario.hasIdleTopology
-                || (scenario.mayBeTakenToFollowGraph && !contains("gossip-peers"))
+            scenario.couldFollowTopology ? !contains("gossip-peers") : scenario.hasIdleTopology
         }
         guard contains("topology"), scenarios.allSatisfy(isIgnored),
             let scenario = scenarios.first(where: { $0.topology != Scenario().topology }),
@@ -90,7 +89,7 @@ extension Scenario {
             }
         }
 
-        let needsPeers = mayBeTakenToFollowGraph && !kept.contains("--gossip-peers")
+        let needsPeers = couldFollowTopology && !hasIdleTopology && !kept.contains("--gossip-peers")
         return needsPeers ? kept + ["--gossip-peers", "all"] : kept
     }
 
@@ -99,10 +98,10 @@ extension Scenario {
         unusedTopologyRemark != nil && topology.requiredNodeCount == nil
     }
 
-    /// True for a graph of a fixed size whose links random gossip could follow, but does not.
-    fileprivate var mayBeTakenToFollowGraph: Bool {
-        unusedTopologyRemark != nil && topology.requiredNodeCount != nil
-            && broadcastProtocol.routing == .random && broadcastProtocol.canGossipWithNeighbors
+    /// True if random gossip could follow the links of the topology, but does not.
+    fileprivate var couldFollowTopology: Bool {
+        unusedTopologyRemark != nil && broadcastProtocol.routing == .random
+            && broadcastProtocol.canGossipWithNeighbors
     }
 
     /// Returns the reason why `setting` is accepted, but has no effect; otherwise nil.

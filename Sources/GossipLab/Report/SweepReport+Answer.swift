@@ -72,12 +72,12 @@ extension SweepReport {
         // latency and messages per operation.
         if endsAtConvergence { return [] }
 
+        guard combinations.contains(where: \.isValid) else {
+            return [Fact("front", "empty: no combination has only valid runs")]
+        }
         let fronts = paretoFronts(names)
         if !fronts.isEmpty, fronts.allSatisfy(\.isEmpty) {
-            let reason =
-                combinations.contains(where: \.isValid)
-                ? "the valid combinations cannot be compared" : "no combination has only valid runs"
-            return [Fact("front", "empty: \(reason)")]
+            return [Fact("front", "empty: the valid combinations cannot be compared")]
         }
         return facts("fastest", fronts.map(\.first)) { description(of: $0, names) }
             + facts("cheapest", fronts.map(\.last)) { description(of: $0, names) }
