@@ -53,7 +53,12 @@ import Testing
     func roundTripsAreHalved(head: String, expected: Double) throws {
         for options in ["--latency-map FILE", "--topology FILE --topology-format edge-list"] {
             #expect(try longest(head + "\na,b,80", options) == expected)
-            #expect(try longest(head + "\na,b,80", options + " --round-trip") == 40)
+            if head.hasSuffix("one_way_ms") {
+                #expect(
+                    try refusal(head + "\na,b,80", options + " --round-trip").contains("one-way"))
+            } else {
+                #expect(try longest(head + "\na,b,80", options + " --round-trip") == 40)
+            }
             #expect(try longest(head + "\na,b,80", options + " --no-round-trip") == 80)
         }
     }

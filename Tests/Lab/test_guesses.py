@@ -90,7 +90,8 @@ def test_a_failure_with_partitions_comes_with_its_command():
     ("--nodes 5 --node-count 9", "are the same setting"),
     ("gossipsub --fanout 3 --d 8", "are the same setting"),
     ("gossipsub --flood-publish-limit 1", "'--flood-publish-limit' has no effect"),
-    ("memberlist-lan --gossip-interval 100ms", "'--batch-interval' for its GossipInterval, or '--push"),
+    ("memberlist-lan --gossip-interval 100ms",
+     "'--batch-interval' for its GossipInterval, or '--push"),
     ("--value-interval 500", "500 seconds"),
 ])
 def test_an_option_without_its_effect_is_refused(line, part):

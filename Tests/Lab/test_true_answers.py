@@ -29,7 +29,7 @@ def test_each_set_of_conditions_has_its_own_winner():
 @pytest.mark.parametrize("goal", [[], ["--goal", "delivery-mean <= 5s"]])
 def test_a_sweep_names_no_winner_where_the_model_is_wrong(goal):
     text = output("sweep", *LARGE_VALUES, "--d", "4,8", *goal, "--format", "text")
-    assert "too\n" in text or "too optimistic" in text
+    assert "too optimistic" in " ".join(text.split())
     assert not re.search(r"^(\*|fastest|cheapest)| yes$", text, re.MULTILINE), text
     assert re.search("^not judged", text, re.MULTILINE)
 
@@ -97,3 +97,14 @@ def test_the_command_for_a_combination_leaves_out_the_options_of_others():
         "--runs", "2", "--goal", "max <= 5s", "--format", "text").stdout
     command = re.search(r"^repeat +gossip-lab (.*)", text, re.MULTILINE)[1]
     assert "hub" in command and "msgs/op" in output(*shlex.split(command))
+
+
+@pytest.mark.parametrize("text, options, part", [
+    ("source,target,one_way_ms\na,b,30\n", "--round-trip --topology", "one-way"),
+    ("from,to,one_way_ms\na,b,30\n", "--round-trip --latency-map", "one-way"),
+    ("from,to,latency_us\na,b,400\nb,c,1400\na,c,1400\n", "--latency-map", "too coarse"),
+])
+def test_latencies_that_would_be_distorted_are_refused(text, options, part):
+    with open("latencies.csv", "w") as file:
+        file.write(text)
+    refusal("run", *options.split(), "latencies.csv", says=[part])

@@ -10,6 +10,8 @@ struct LatencyUnitCheck {
     /// The units at the ends of the latencies, with an empty text for milliseconds.
     private var suffixes: Set<Substring> = []
     private var hasNonzeroLatency = false
+    /// The latencies that are not plain whole numbers.
+    private var fractions: [Substring] = []
     /// True if the map is JSON, whose numbers cannot end in a unit.
     private let isJSON: Bool
 
@@ -37,6 +39,7 @@ struct LatencyUnitCheck {
     /// Takes note of a latency, such as `45` or `0.2s`, after any unit was appended to it.
     mutating func observe(_ latency: Substring) {
         suffixes.insert(latency.trailingLetters)
+        if Int(digits: latency) == nil { fractions.append(latency) }
         if !hasNonzeroLatency {
             hasNonzeroLatency = latency.prefix { !$0.isLetter }.contains { "1"..."9" ~= $0 }
         }
@@ -48,8 +51,8 @@ struct LatencyUnitCheck {
         latency.appendingUnit(hasUnitInTable ? nil : unitOfComment)
     }
 
-    /// Throws a `ValidationError` if a unit was not applied, or if all latencies are 0 although the
-    /// file does not say so.
+    /// Throws a `ValidationError` if a unit was not applied, or if whole milliseconds are too
+    /// coarse for the latencies.
     func check(_ map: LatencyMap) throws {
         // In `# the nodes in us`, the word is a group.
         let mentions =
@@ -67,12 +70,33 @@ struct LatencyUnitCheck {
         if suffixes.isEmpty {
             throw ValidationError("\(map.name): there is no latency: add one, as in 'eu us 80'")
         }
-        guard hasNonzeroLatency, map.meanMilliseconds == 0...0 else { return }
+        guard hasNonzeroLatency, map.meanMilliseconds == 0...0 else {
+            return try checkRounding(in: map)
+        }
         let advice =
             isJSON
             ? "convert the numbers to milliseconds" : "write it after each number, as in '0.2s'"
         throw ValidationError(
             "\(map.name): every latency rounds to 0 ms, since a map has whole milliseconds: if the "
-                + "unit is another, \(advice)")
+                + "unit is another, \(advice); otherwise, \(Self.adviceForFractions)")
+    }
+
+    private static let adviceForFractions =
+        "give the latencies as a column of a graph file, with '--topology'"
+
+    /// Throws if a latency of over a tenth of the longest rounds to 0, as 0.4 beside 1.4 does.
+    private func checkRounding(in map: LatencyMap) throws {
+        let tolerance = TimeSpan.milliseconds(Int64(map.meanMilliseconds.upperBound)) / 10
+        let roundsUpFrom = TimeSpan.microseconds(500)
+        guard tolerance < roundsUpFrom else { return }
+
+        for text in fractions {
+            guard let latency = try? OptionText.latency(text), latency > tolerance,
+                latency < roundsUpFrom
+            else { continue }
+            throw ValidationError(
+                "\(map.name): a map has whole milliseconds, which is too coarse for '\(text)': "
+                    + "round the latencies, or \(Self.adviceForFractions)")
+        }
     }
 }

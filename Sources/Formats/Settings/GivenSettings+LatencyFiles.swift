@@ -32,18 +32,25 @@ extension GivenSettings {
     }
 
     /// Throws a `ValidationError` if the file of latencies that `settings` name has more groups
-    /// than there may be nodes, or leaves open whether it has round-trip times.
+    /// than there may be nodes, or if it is not clear whether it has round-trip times.
     func checkLatencyFiles(of scenario: Scenario, namedBy settings: [String: GivenSetting]) throws {
         let givenMap = contains(Setting.latencyMap.name) ? scenario.network.latencyMap : nil
         if let givenMap { try checkEachGroupHasNode(givenMap, in: scenario) }
 
         let file = settings[Setting.latencyMap.name] ?? settings[Setting.linkLatency.name]
-        guard let file, !file.isFromStoredRun, !contains(Setting.roundTrip.name),
-            case .doubtful(let place) = scenario.roundTripEvidence
-        else { return }
-        throw ValidationError(
-            "\(place): this line mentions round trips: give '--round-trip' if the file has their "
-                + "times, and otherwise '--no-round-trip'.")
+        guard let file, !file.isFromStoredRun else { return }
+
+        switch (scenario.roundTripEvidence, text(of: Setting.roundTrip.name)) {
+        case (.doubtful(let place), nil):
+            throw ValidationError(
+                "\(place): this line mentions round trips: give '--round-trip' if the file has "
+                    + "their times, and otherwise '--no-round-trip'.")
+        case (.oneWay, "on"):
+            throw ValidationError(
+                "'--round-trip' would halve latencies whose heading says that they are one-way: "
+                    + "leave it out, or correct the heading.")
+        default: break
+        }
     }
 
     private func checkEachGroupHasNode(_ map: LatencyMap, in scenario: Scenario) throws {

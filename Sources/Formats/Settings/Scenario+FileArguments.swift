@@ -25,7 +25,8 @@ extension Scenario {
         var reread = self
         reread.topology = topologyInFile ?? topology
         reread.network.latencyMap = latencyMapInFile ?? network.latencyMap
-        return reread.roundTripEvidence == .absent ? ["network"] : ["network", "round-trip"]
+        let isPlain = [.absent, .oneWay].contains(reread.roundTripEvidence)
+        return isPlain ? ["network"] : ["network", "round-trip"]
     }
 
     /// The topology with the facts about its file; nil unless that file gives this graph.

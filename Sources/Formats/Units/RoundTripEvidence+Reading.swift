@@ -4,7 +4,8 @@ import Engine
 ///
 ///     rtt_ms        # AWS round-trip times       Ping between sites     certain
 ///     # the time-out must exceed the RTT                                doubtful
-///     one_way_ms    # half of the RTT                                   absent
+///     # half of the RTT                                                 absent
+///     one_way_ms                                                        oneWay
 extension RoundTripEvidence {
     private static let roundTripWords: Set = [
         "rtt", "rtts", "ping", "pings", "roundtrip", "roundtrips",
@@ -60,7 +61,7 @@ extension RoundTripEvidence {
 
     /// Returns the evidence for the column below `heading`, which outweighs the rest of the file.
     func forColumn(_ heading: String) -> RoundTripEvidence {
-        if Self.saysOneWay(heading) { return .absent }
+        if Self.saysOneWay(heading) { return .oneWay }
         return Self.namesRoundTrips(heading) ? .certain : self
     }
 

@@ -54,6 +54,9 @@ struct TestRunFacts {
     private var outcomeFacts: [Fact] {
         guard let findings = run.trafficFindings else { return [] }
         guard let outcomes = findings.outcomes else {
+            // Without the final reads, the fields that carry the values cannot be confirmed.
+            guard run.isJudged else { return [] }
+
             let text =
                 "unknown: the values could not be found in the messages. If they are plain "
                 + "numbers, name their fields with --value-keys"

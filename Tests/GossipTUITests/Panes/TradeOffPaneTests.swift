@@ -43,7 +43,8 @@ import Testing
         #expect(text.contains("messages per operation") && text.contains("latency"))
         #expect(text.count { $0 == "●" } == 3 && text.count { $0 == "◦" } == 2)
         #expect(
-            text.hasSuffix("\n3.00 messages  500 ms  3d ✓ 3e ✓  without partitions  1/1 runs"))
+            text.hasSuffix("\n3.00 messages  500 ms  3d ✓ 3e ✓  without partitions  within 3d: 1/1")
+        )
     }
 
     @Test func `A passed challenge keeps its proviso at any width`() {

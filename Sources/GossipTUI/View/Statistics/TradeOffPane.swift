@@ -255,8 +255,8 @@ struct TradeOffPane: Pane {
         func fits(_ parts: [StyledText]) -> Bool { StyledText.joining(parts).columns <= columns }
 
         let progress = search.isSearching ? [progressBar] : []
-        let findings =
-            Self.figures(of: combination.tradeOff) + [Self.verdicts(on: combination.results)]
+        let figures = Self.figures(of: combination.tradeOff)
+        let findings = figures + [Self.verdicts(on: combination.results)]
 
         let fullName = StyledText.metric(combination.name)
         let shortName = StyledText.metric(combination.label)
@@ -266,15 +266,16 @@ struct TradeOffPane: Pane {
         // that makes room for the verdicts.
         let hasVerdicts = !combination.results.isEmpty
         let names = hasVerdicts ? [fullName, shortName, .empty] : [fullName, shortName]
-        let lines = [[remark], []].flatMap { remarks in
-            names.map { [progress, [$0], findings, remarks].flatMap(\.self) }
-        }
-        return .joining(
-            lines.first(where: fits) ?? progress + [shortName] + findings, within: columns)
+        let figuresAndRemark = figures + [remark]
+        let endings =
+            hasVerdicts ? [findings + [remark], findings, figuresAndRemark] : [figuresAndRemark]
+        let lines = endings.flatMap { ending in names.map { progress + [$0] + ending } }
+        let shortest = progress + [shortName] + findings
+        return .joining(lines.first(where: fits) ?? shortest, within: columns)
     }
 
-    /// Returns the evidence for a combination: `no slower in 19/20 runs`, or `20/20 runs` for the
-    /// hardest challenge that it passes.
+    /// Returns the evidence for a combination: `no slower in 19/20 runs`, or `within 3d: 20/20` for
+    /// the hardest challenge whose limits it keeps.
     private static func runCounts(of combination: ParetoFront.Point) -> StyledText {
         if let tally = combination.noSlowerTally {
             return .faint("no slower in \(tally.fraction) runs")
@@ -282,7 +283,8 @@ struct TradeOffPane: Pane {
 
         guard let passed = combination.results.first(where: { $0.overallVerdict == .passed })
         else { return .empty }
-        return .faint("\(RunTally(passed.passedCount, of: passed.verdicts.count).fraction) runs")
+        let tally = RunTally(passed.passedCount, of: passed.verdicts.count)
+        return .faint("within \(passed.name): \(tally.fraction)")
     }
 
     /// Returns the verdicts and their provisos, such as "without partitions", in one piece, so that

@@ -68,8 +68,8 @@ extension Recommendation.Step {
     fileprivate var text: String {
         switch self {
         case .answerFirst:
-            "Answer each request first. Then forward its value to all receivers in parallel, "
-                + "without waiting for a reply."
+            "Answer each request first, before any neighbour has replied. Send to all receivers in "
+                + "parallel."
         case .forwardOnlyNew:
             "Forward a value only when it is new to the node, and never when another copy arrives."
         case .star(let hub, let skipsSender, let keepsBatches):
