@@ -264,7 +264,7 @@ def test_a_heal_that_ends_nothing_is_refused(commands, idle):
     ("pause 20%@1s restart@2s", [("restart", "resume")]),
     ("partition n3,n4@1s restart n3,n4@2s", [("restart", "heal")]),
     ("kill n3@1s pause n4@1s restart@2s resume@2s", []),
-    ("partition@1s kill n3@1.5s heal@2s", []),
+    ("partition majority@1s kill n3@1.5s heal@2s", []),
     ("kill n1@1s restart@1.5s heal@2s", []),
     ("cut n0|n1@0.5s heal@1s kill n2@1.5s heal@2s", [("heal", "restart")]),
     ("kill n1,n2@1s restart n1@1.5s heal@2s", [("heal", "restart")]),
